@@ -21,7 +21,7 @@ final class ImportPageTest {
 
     @Test
     void documentedCommandsSucceedInOrder() throws IOException {
-        String page = Files.readString(Path.of("docs/import.md"));
+        String page = Files.readString(Path.of("docs/how-to/import-a-cluster.md"));
         List<String> commands =
                 page.lines().filter(line -> line.startsWith("./wavetank ")).toList();
         assertThat(commands).hasSizeGreaterThan(4);

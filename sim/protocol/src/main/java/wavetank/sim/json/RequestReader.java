@@ -18,7 +18,7 @@ import wavetank.sim.gocompat.JsonObject;
 /**
  * Server-side parser for request bodies. The subject determines the expected shape.
  *
- * <p>{@code $JS.API} bodies are parsed strictly, as with the server's default {@code readStrict} JetStream option (NATS
+ * <p>{@code $JS.API} bodies are parsed strictly, as with the server's default {@code strict} JetStream option (NATS
  * {@code unmarshalRequest}). {@code $SYS.REQ} bodies and pull requests are parsed leniently.
  */
 public final class RequestReader {

@@ -16,7 +16,7 @@ import wavetank.sim.gocompat.GoText;
 
 /** Server-side serializer for responses, with the field order and omitted fields of nats-server 2.14. */
 public final class ResponseWriter {
-    /** The prefix of every {@code writeType} value. */
+    /** The prefix of every {@code type} value. */
     static final String TYPE_PREFIX = "io.nats.jetstream.api.v1.";
 
     private static final String PAUSE = "consumer_pause_response";

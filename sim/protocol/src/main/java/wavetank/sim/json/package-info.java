@@ -7,8 +7,9 @@
  *   <li>{@link wavetank.sim.json.NatsCliJson} for the {@code -j} output of the {@code nats} CLI.
  * </ul>
  *
- * <p>They delegate to one class per family of records, such as {@code StreamJson} and {@code ConsumerJson}. The
- * emulation of Go's {@code encoding/json} is in {@code wavetank.sim.gocompat}.
+ * <p>They delegate to one hand-written class per family of records, such as {@code StreamJson}, or to Jackson databind
+ * through {@code MonitorBinding}; ADR 9 explains the split. The emulation of Go's {@code encoding/json} is in
+ * {@code wavetank.sim.gocompat}.
  */
 @NullMarked
 package wavetank.sim.json;

@@ -33,5 +33,5 @@ public sealed interface ClientOperation {
      *
      * @param error the {@code -ERR} message, or empty if the server closes the connection without one
      */
-    record Broken(String error) implements ClientOperation {}
+    record Malformed(String error) implements ClientOperation {}
 }

@@ -8,7 +8,7 @@ import wavetank.sim.json.WireJson;
 
 /**
  * Incremental parser for the client protocol (NATS {@code parser.go parse}). It accepts input in chunks of any size,
- * buffers at most one control line and one message, and ignores everything after a {@link ClientOperation.Broken}.
+ * buffers at most one control line and one message, and ignores everything after a {@link ClientOperation.Malformed}.
  */
 public final class ClientOperationParser {
     /** NATS {@code MAX_CONTROL_LINE_SIZE}. */
@@ -302,6 +302,6 @@ public final class ClientOperationParser {
         buffer = NO_BYTES;
         start = 0;
         end = 0;
-        out.accept(new ClientOperation.Broken(error));
+        out.accept(new ClientOperation.Malformed(error));
     }
 }

@@ -11,7 +11,7 @@ public final class ClientOperationWriter {
     /**
      * Returns the wire form of an operation.
      *
-     * @throws IllegalArgumentException for a {@link ClientOperation.Broken}, which has no wire form
+     * @throws IllegalArgumentException for a {@link ClientOperation.Malformed}, which has no wire form
      */
     public static byte[] write(ClientOperation operation) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();

@@ -101,15 +101,15 @@ final class BackupArchiveTest {
         assertThat(read(BackupArchive.compress(files))).isNotNull();
     }
 
-    static Stream<Arguments> damaged() {
+    static Stream<Arguments> corruptArchives() {
         return Stream.of(
-                damaged("empty", archive -> new byte[0], "open meta.inf: no such file or directory"),
-                damaged("truncated", archive -> Arrays.copyOf(archive, 900), "s2: corrupt input"),
-                damaged("flipped bit", archive -> flipBit(archive, 700), "s2: corrupt input"),
-                damaged("corrupt first frame", archive -> flipBit(archive, 0), "while reading: s2: corrupt input"));
+                corruptArchive("empty", archive -> new byte[0], "open meta.inf: no such file or directory"),
+                corruptArchive("truncated", archive -> Arrays.copyOf(archive, 900), "s2: corrupt input"),
+                corruptArchive("flipped bit", archive -> flipBit(archive, 700), "s2: corrupt input"),
+                corruptArchive("corrupt first frame", archive -> flipBit(archive, 0), "while reading: s2: corrupt input"));
     }
 
-    private static Arguments damaged(String description, UnaryOperator<byte[]> corruption, String error) {
+    private static Arguments corruptArchive(String description, UnaryOperator<byte[]> corruption, String error) {
         return Arguments.of(description, corruption, error);
     }
 
@@ -120,7 +120,7 @@ final class BackupArchiveTest {
     }
 
     @ParameterizedTest(name = "{0}")
-    @MethodSource("damaged")
+    @MethodSource("corruptArchives")
     void reportsCorruptionAsTheRealServerDoes(String description, UnaryOperator<byte[]> corruption, String error) {
         assertThat(read(corruption.apply(SHOP))).isEqualTo(new BackupFormat.Content.Corrupt(error));
     }

@@ -31,7 +31,7 @@ class RequestReaderTest {
     }
 
     static Stream<Observation> observations() throws IOException {
-        try (InputStream in = RequestReaderTest.class.getResourceAsStream("/json/mistakes.txt")) {
+        try (InputStream in = RequestReaderTest.class.getResourceAsStream("/json/invalid-requests.txt")) {
             String text = new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
             List<Observation> all = new ArrayList<>();
             for (String block : Splitter.on("\n\n").split(text)) {

@@ -83,10 +83,10 @@ final class ClientOperationParserTest {
             @ForAll("protocolFragments") @Size(max = 12) List<String> parts,
             @ForAll @IntRange(min = 1, max = 9) int chunkSize) {
         List<String> operations = read(bytes(String.join("", parts)), chunkSize);
-        long errors = operations.stream().filter(c -> c.startsWith("Broken")).count();
+        long errors = operations.stream().filter(c -> c.startsWith("Malformed")).count();
         assertThat(errors).isLessThanOrEqualTo(1);
         if (errors == 1) {
-            assertThat(operations.get(operations.size() - 1)).startsWith("Broken");
+            assertThat(operations.get(operations.size() - 1)).startsWith("Malformed");
         }
     }
 
@@ -129,6 +129,6 @@ final class ClientOperationParserTest {
         byte[] flood = bytes("SUB " + "a".repeat(5_000));
         parser.parse(flood, 0, flood.length, operations::add);
         parser.parse(flood, 0, flood.length, operations::add);
-        assertThat(operations).containsExactly(new ClientOperation.Broken("maximum control line exceeded"));
+        assertThat(operations).containsExactly(new ClientOperation.Malformed("maximum control line exceeded"));
     }
 }

@@ -71,7 +71,7 @@ public final class HtmlReportExporter extends NoOpOutput implements RunExporter,
 
     private ScenarioRun run() {
         ScenarioRun current = run;
-        assert current != null : "no run is followed";
+        assert current != null : "the exporter is not attached to a run";
         return current;
     }
 
@@ -157,12 +157,12 @@ public final class HtmlReportExporter extends NoOpOutput implements RunExporter,
 
     @Override
     public void onClusterEvent(long time, String line) {
-        events.add(new LoggedEvent(time, "story", line, ""));
+        events.add(new LoggedEvent(time, "cluster", line, ""));
     }
 
     @Override
-    public void onFault(long time, String id, String kind, List<String> affectedServers, boolean undone) {
-        if (undone) {
+    public void onFault(long time, String id, String kind, List<String> affectedServers, boolean healed) {
+        if (healed) {
             events.add(new LoggedEvent(time, "entry", kind + " healed (" + id + ")", ""));
             faults.stream().filter(fault -> fault.id.equals(id)).forEach(fault -> fault.to = OptionalLong.of(time));
         } else {
@@ -172,19 +172,19 @@ public final class HtmlReportExporter extends NoOpOutput implements RunExporter,
 
     @Override
     public void onViolation(ViolationReport report) {
-        events.add(new LoggedEvent(report.at(), "wrong", String.join("\n", report.lines()), ""));
+        events.add(new LoggedEvent(report.at(), "error", String.join("\n", report.lines()), ""));
     }
 
     @Override
     public void onAnomaly(Anomaly anomaly) {
         String text = anomaly.invariant() + " " + anomaly.invariant().title() + ": " + anomaly.count()
                 + (anomaly.allowed() ? ", allowed" : ", not allowed");
-        events.add(new LoggedEvent(anomaly.firstAt(), anomaly.allowed() ? "story" : "wrong", text, ""));
+        events.add(new LoggedEvent(anomaly.firstAt(), anomaly.allowed() ? "cluster" : "error", text, ""));
     }
 
     @Override
     public void onExpectationFailed(long time, RunResult.Outcome outcome) {
-        events.add(new LoggedEvent(time, "wrong", "unmet: " + outcome.text() + ": " + outcome.description(), ""));
+        events.add(new LoggedEvent(time, "error", "unmet: " + outcome.text() + ": " + outcome.description(), ""));
     }
 
     @Override

@@ -41,7 +41,7 @@ final class HtmlReportPage {
         html.element("title", scenario.title());
         html.open("style").raw(style()).close().close().open("body");
         writeHeader(scenario);
-        html.open("div", "class", "picture").raw(renderChart()).close();
+        html.open("div", "class", "chart").raw(renderChart()).close();
         writeExpectations();
         html.element("h2", "Events").open("ol");
         recorded.events().forEach(this::writeEvent);
@@ -125,7 +125,7 @@ final class HtmlReportPage {
             html.open("tr")
                     .element("td", outcome.met() ? "met" : "unmet", "class", outcome.met() ? "pass" : "fail")
                     .element("td", outcome.text())
-                    .open("td", "class", "soft");
+                    .open("td", "class", "muted");
             String explanation = outcome.description().strip();
             writeExpandable(explanation.lines().findFirst().orElse(""), explanation.contains("\n") ? explanation : "");
             html.close().close();

@@ -91,8 +91,8 @@ public final class OpenMetricsExporter extends NoOpOutput implements RunExporter
     }
 
     @Override
-    public void onFault(long time, String id, String kind, List<String> servers, boolean undone) {
-        faults += undone ? -1 : 1;
+    public void onFault(long time, String id, String kind, List<String> servers, boolean healed) {
+        faults += healed ? -1 : 1;
     }
 
     // ---- sampled values
@@ -231,7 +231,7 @@ public final class OpenMetricsExporter extends NoOpOutput implements RunExporter
     @Override
     public void onRunFinished(RunResult result) {
         ScenarioRun finishedRun = run;
-        assert finishedRun != null : "no run is followed";
+        assert finishedRun != null : "the exporter is not attached to a run";
         long t0 = finishedRun.cluster().now() - finishedRun.time();
         StringBuilder text = new StringBuilder();
         MetricFamily last = null;

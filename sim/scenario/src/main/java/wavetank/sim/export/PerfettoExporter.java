@@ -138,7 +138,7 @@ public final class PerfettoExporter extends NoOpOutput implements RunExporter, C
     @Override
     public void onRunFinished(RunResult result) {
         ScenarioRun finishedRun = run;
-        assert finishedRun != null : "no run is followed";
+        assert finishedRun != null : "the exporter is not attached to a run";
         sink.accept(new TraceBuilder(finishedRun, result).build());
     }
 
@@ -194,10 +194,10 @@ public final class PerfettoExporter extends NoOpOutput implements RunExporter, C
             json.nameTrack(RUN, ENTRIES, "scenario");
             json.nameTrack(RUN, CLUSTER_EVENTS, "cluster events");
             recorded.events().stream()
-                    .filter(line -> isWithinRun(line.at()))
+                    .filter(event -> isWithinRun(event.at()))
                     .limit(MAX_INSTANTS)
-                    .forEach(line -> json.instant(
-                            RUN, line.kind().equals("story") ? CLUSTER_EVENTS : ENTRIES, line.at(), line.text()));
+                    .forEach(event -> json.instant(
+                            RUN, event.kind().equals("cluster") ? CLUSTER_EVENTS : ENTRIES, event.at(), event.text()));
             finishedRun.cluster().servers().forEach(this::writeServer);
             for (int i = 0; i < votes.size(); i++) {
                 writeVoteFlow(i + 1, votes.get(i));
@@ -232,7 +232,7 @@ public final class PerfettoExporter extends NoOpOutput implements RunExporter, C
 
         private void writeGroup(SimServer server, String group) {
             List<StateHistory.Span<RoleState>> spans = rolesByGroup.containsKey(group)
-                    ? rolesByGroup(group, server.index())
+                    ? roleSpans(group, server.index())
                     : singleReplicaSpans(group, server);
             if (spans.isEmpty()) {
                 return;
@@ -247,7 +247,7 @@ public final class PerfettoExporter extends NoOpOutput implements RunExporter, C
             }
         }
 
-        private List<StateHistory.Span<RoleState>> rolesByGroup(String group, int server) {
+        private List<StateHistory.Span<RoleState>> roleSpans(String group, int server) {
             return rolesByGroup
                     .getOrDefault(group, new TreeMap<>())
                     .getOrDefault(server, new StateHistory<>())

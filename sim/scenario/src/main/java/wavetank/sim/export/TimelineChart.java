@@ -53,7 +53,7 @@ final class TimelineChart {
     /** Adds a heading between tracks. */
     void addHeading(String text) {
         y += HEADING_HEIGHT + 6;
-        svg.element("text", text, "x", 0, "y", y - 5, "class", "soft");
+        svg.element("text", text, "x", 0, "y", y - 5, "class", "muted");
     }
 
     private void beginTrack(String label) {
@@ -84,8 +84,8 @@ final class TimelineChart {
                     switch (span.state()) {
                         case UP -> "up";
                         case PAUSED -> "paused";
-                        case LAME_DUCK, STOPPING -> "lame";
-                        case DOWN, KILLED, POWER_OFF -> "gap";
+                        case LAME_DUCK, STOPPING -> "lame-duck";
+                        case DOWN, KILLED, POWER_OFF -> "down";
                     };
             addBar(
                     span.from(),
@@ -96,7 +96,7 @@ final class TimelineChart {
         }
         for (FaultPeriod fault : faults) {
             if (fault.servers.contains(name)) {
-                addBar(fault.from, fault.to.orElse(fault.from), "class", "struck", fault.id + " " + fault.kind);
+                addBar(fault.from, fault.to.orElse(fault.from), "class", "fault", fault.id + " " + fault.kind);
             }
         }
         y += TRACK_HEIGHT;
@@ -107,7 +107,7 @@ final class TimelineChart {
         for (StateHistory.Span<Leader> span : leaders.spansBetween(0, axis.end())) {
             String leader = span.state().name().orElse("");
             if (leader.isEmpty()) {
-                addBar(span.from(), span.to(), "class", "gap", name + ": no leader");
+                addBar(span.from(), span.to(), "class", "down", name + ": no leader");
                 continue;
             }
             addBar(
@@ -128,7 +128,7 @@ final class TimelineChart {
                         "y",
                         y + 11,
                         "class",
-                        "in",
+                        "bar-label",
                         "style",
                         "fill:#fff");
             }
@@ -151,7 +151,7 @@ final class TimelineChart {
         }
         long rate = Math.round(maxCount * (double) Micros.SECOND / span);
         svg.element("text", name, "x", 0, "y", y + 14);
-        svg.element("text", "up to " + Numbers.formatGrouped(rate) + "/s", "x", 0, "y", y + 28, "class", "soft");
+        svg.element("text", "up to " + Numbers.formatGrouped(rate) + "/s", "x", 0, "y", y + 28, "class", "muted");
         for (int column = 0; column < counts.length; column++) {
             double height = (RATE_CHART_HEIGHT - 6.0) * counts[column] / maxCount;
             if (height > 0) {
@@ -179,18 +179,18 @@ final class TimelineChart {
             String x = formatLength(axis.toX(time));
             document.empty("line", "x1", x, "x2", x, "y1", TOP, "y2", y, "class", "grid");
             document.element(
-                    "text", DurationFormat.format(time), "x", x, "y", y + 13, "text-anchor", "middle", "class", "soft");
+                    "text", DurationFormat.format(time), "x", x, "y", y + 13, "text-anchor", "middle", "class", "muted");
         }
         for (FaultPeriod fault : faults) {
             double x = axis.toX(fault.from);
-            document.open("rect", "x", formatLength(x), "y", TOP, "height", y - TOP, "class", "while")
+            document.open("rect", "x", formatLength(x), "y", TOP, "height", y - TOP, "class", "fault-period")
                     .attribute("width", formatLength(axis.toX(fault.to.orElse(fault.from)) - x))
                     .close();
         }
         document.raw(svg.toString());
         for (FaultPeriod fault : faults) {
             String x = formatLength(axis.toX(fault.from));
-            document.open("line", "x1", x, "x2", x, "y1", TOP, "y2", y, "class", "mark")
+            document.open("line", "x1", x, "x2", x, "y1", TOP, "y2", y, "class", "fault-start")
                     .element("title", fault.id + " " + fault.kind)
                     .close();
             if (faults.size() <= MAX_FAULT_LABELS) {

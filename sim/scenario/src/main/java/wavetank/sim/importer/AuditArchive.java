@@ -19,7 +19,7 @@ import wavetank.sim.json.capture.AuditManifest;
  */
 final class AuditArchive {
     /**
-     * One archive entry. {@code readTags} is keyed by label, such as {@code cluster}, {@code server} or {@code account}.
+     * One archive entry. {@code tags} is keyed by label, such as {@code cluster}, {@code server} or {@code account}.
      */
     record Artifact(String path, SortedMap<String, String> readTags, Payload json) {}
 

@@ -29,17 +29,17 @@ public record CaptureFile(String name, Payload content) {
         return name.substring(name.lastIndexOf('/') + 1);
     }
 
-    void addTo(CapturedResponses sightings) {
+    void addTo(CapturedResponses collected) {
         try {
             byte[] bytes = content.toBytes();
             if (AuditArchive.isZip(bytes)) {
-                AuditArchive.artifacts(bytes, ARTIFACT_TYPES::contains).forEach(artifact -> add(artifact, sightings));
+                AuditArchive.artifacts(bytes, ARTIFACT_TYPES::contains).forEach(artifact -> add(artifact, collected));
             } else if (!isJson(bytes)) {
                 throw new CaptureException("not a capture: " + EXPECTED_INPUT);
             } else {
                 List<CapturedResponse> responses = read("", content);
                 CapturedResponses.Origin origin = new CapturedResponses.Origin("", "", "");
-                responses.forEach(response -> sightings.add(response, origin));
+                responses.forEach(response -> collected.add(response, origin));
             }
         } catch (CaptureException e) {
             throw new CaptureException(name + ": " + e.getMessage());

@@ -50,7 +50,8 @@ final class PseudonymMapper implements NameMapper {
                     || equals <= space
                     || !line.substring(space + 1, equals).matches(prefix + "\\d{1,8}")) {
                 throw new CaptureException(
-                        "invalid line in the names file: '" + line + "' (expected KIND NAME = REAL NAME, such as server n1 = nats-0)");
+                        "invalid line in the names file: '" + line + "' (expected KIND NAME = REAL NAME,"
+ + " such as server n1 = nats-0)");
             }
             String kind = line.substring(0, space);
             names.put(

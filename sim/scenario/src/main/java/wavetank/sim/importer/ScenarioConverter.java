@@ -40,7 +40,7 @@ final class ScenarioConverter {
     private static final Map<ConfigOrigin, String> ORIGIN_NOTES = new EnumMap<>(Map.of(
             ConfigOrigin.PEERS, "servers that did not respond; tags, limits and options were copied from their peers",
             ConfigOrigin.GUESSED_PEERS,
-                    "servers that did not respond; their cluster was guessed and their options were copied from its servers",
+                    "servers that did not respond; cluster guessed, options copied from their peers",
             ConfigOrigin.DEFAULTS, "servers with default options because the capture has no server information"));
 
     private static final String CLUSTERS = "clusters";

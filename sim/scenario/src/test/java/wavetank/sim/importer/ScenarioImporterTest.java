@@ -172,7 +172,7 @@ final class ScenarioImporterTest {
         assertThat(read(result).topology().clusterOf("w1").map(Topology.Cluster::name))
                 .contains("west");
         assertThat(result.notes())
-                .contains("servers that did not respond; their cluster was guessed and their options were copied from its servers: w1");
+                .contains("servers that did not respond; cluster guessed, options copied from their peers: w1");
         assertThat(result.text()).as("the server was online").doesNotContain("\ntimeline:");
     }
 

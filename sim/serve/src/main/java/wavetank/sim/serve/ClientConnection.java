@@ -227,7 +227,7 @@ final class ClientConnection implements ProtocolClient.Receiver {
         ProtocolClient authenticated = client;
         if (command instanceof ClientOperation.Connect connect) {
             handleConnect(connect.options());
-        } else if (command instanceof ClientOperation.Broken malformed) {
+        } else if (command instanceof ClientOperation.Malformed malformed) {
             closeWithError(
                     authenticated == null && !malformed.error().isEmpty()
                             ? "Authorization Violation"

@@ -107,7 +107,7 @@ public final class SessionRecording {
         if (input instanceof ExternalInput.Connected connected) {
             return "open " + connected.connection() + " " + connected.server();
         } else if (input instanceof ExternalInput.CommandReceived received) {
-            return received.command() instanceof ClientOperation.Broken malformed
+            return received.command() instanceof ClientOperation.Malformed malformed
                     ? "broken " + received.connection() + " " + encode(malformed.error())
                     : "say " + received.connection() + " "
                             + Base64.getEncoder().encodeToString(ClientOperationWriter.write(received.command()));
@@ -197,7 +197,7 @@ public final class SessionRecording {
                 new ExternalInput.CommandReceived(
                         connection, parseCommand(Base64.getDecoder().decode(tokens[3])));
             case "broken" ->
-                new ExternalInput.CommandReceived(connection, new ClientOperation.Broken(decode(tokens[3])));
+                new ExternalInput.CommandReceived(connection, new ClientOperation.Malformed(decode(tokens[3])));
             case "close" -> new ExternalInput.Disconnected(connection);
             case "late" -> new ExternalInput.AuthTimeout(connection);
             case "due" -> new ExternalInput.PingTimer(connection);
@@ -207,7 +207,7 @@ public final class SessionRecording {
                 new ExternalInput.ListenerStarted(
                         (int) connection, Integer.parseInt(tokens[3]), Integer.parseInt(tokens[4]));
             case "order" -> new ExternalInput.ControlCommand(decode(tokens[2]), response -> {});
-            default -> throw new InvalidRecordingException("corrupt recording: '" + tokens[1] + "' is no input");
+            default -> throw new InvalidRecordingException("corrupt recording: unknown input type '" + tokens[1] + "'");
         };
     }
 

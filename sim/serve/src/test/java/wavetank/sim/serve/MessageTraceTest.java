@@ -26,7 +26,7 @@ final class MessageTraceTest {
     @ParameterizedTest
     @CsvSource(
             delimiter = ' ',
-            value = {"plain.txt C1:3 1", "streams.txt C1:3 1", "refusals.txt C1:3 1", "gateways.txt C1:2,C2:2 12"})
+            value = {"plain.txt C1:3 1", "streams.txt C1:3 1", "rejections.txt C1:3 1", "gateways.txt C1:2,C2:2 12"})
     void traceEventsMatchRealServers(String fileName, String topology, long seed)
             throws IOException, URISyntaxException {
         Path file = Path.of(Objects.requireNonNull(MessageTraceTest.class.getResource("/serve/traces/" + fileName))
@@ -44,8 +44,8 @@ final class MessageTraceTest {
                 List.of(
                         "a api $JS.API.STREAM.CREATE.S {\"name\":\"S\",\"subjects\":[\"s\"],\"num_replicas\":"
                                 + replicas + "}",
-                        "a ask only s [Nats-Trace-Dest: t|Nats-Trace-Only: true] x",
-                        "a ask stored s [Nats-Trace-Dest: t] x"),
+                        "a req only s [Nats-Trace-Dest: t|Nats-Trace-Only: true] x",
+                        "a req stored s [Nats-Trace-Dest: t] x"),
                 new SimulatedTranscriptTransport(ProtocolHarness.of("C1:3", 1)));
         assertThat(received)
                 .filteredOn(line -> line.startsWith("  "))

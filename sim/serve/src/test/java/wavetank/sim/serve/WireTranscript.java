@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  * a sub SID SUBJECT [QUEUE]
  * a unsub SID
  * a pub SUBJECT [BODY] BODY may start with headers: [Name: value|Name: value]
- * a ask SID SUBJECT [BODY] like pub, but a request; responses arrive on SID
+ * a req SID SUBJECT [BODY] like pub, but a request; responses arrive on SID
  * a api SUBJECT [BODY] a JetStream API request; its response is summarized
  * wait 100ms
  * </pre>
@@ -110,7 +110,7 @@ final class WireTranscript {
             case "sub" -> "SUB " + subject + " " + (body.isEmpty() ? "" : body + " ") + sid + "\r\n";
             case "unsub" -> "UNSUB " + sid + "\r\n";
             case "pub" -> publish(subject, "", body);
-            case "ask", API -> "SUB " + inbox + " " + sid + "\r\n" + publish(subject, inbox, body);
+            case "req", API -> "SUB " + inbox + " " + sid + "\r\n" + publish(subject, inbox, body);
             default -> throw new IllegalArgumentException(line);
         };
     }

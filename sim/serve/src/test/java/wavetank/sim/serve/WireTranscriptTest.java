@@ -23,7 +23,7 @@ final class WireTranscriptTest {
     private static final ProtocolHarness HARNESS = ProtocolHarness.of("C1:3", 1);
 
     static Stream<Path> transcripts() throws IOException, URISyntaxException {
-        Path folder = Path.of(Objects.requireNonNull(WireTranscriptTest.class.getResource("/serve/talks"))
+        Path folder = Path.of(Objects.requireNonNull(WireTranscriptTest.class.getResource("/serve/transcripts"))
                 .toURI());
         try (Stream<Path> files = Files.list(folder)) {
             return files.sorted().toList().stream();

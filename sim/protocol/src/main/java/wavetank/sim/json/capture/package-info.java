@@ -1,4 +1,7 @@
-/** TODO: describe the package. */
+/**
+ * Readers for monitoring responses and audit archives that were saved from a real cluster. The importer builds
+ * scenarios from them.
+ */
 @NullMarked
 package wavetank.sim.json.capture;
 

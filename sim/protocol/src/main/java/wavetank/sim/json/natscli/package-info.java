@@ -1,4 +1,7 @@
-/** TODO: describe the package. */
+/**
+ * JSON documents that only the {@code nats} CLI reads or writes: report output, backup and object store metadata, and
+ * received events.
+ */
 @NullMarked
 package wavetank.sim.json.natscli;
 
