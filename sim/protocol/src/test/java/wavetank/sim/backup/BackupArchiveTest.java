@@ -106,7 +106,8 @@ final class BackupArchiveTest {
                 corruptArchive("empty", archive -> new byte[0], "open meta.inf: no such file or directory"),
                 corruptArchive("truncated", archive -> Arrays.copyOf(archive, 900), "s2: corrupt input"),
                 corruptArchive("flipped bit", archive -> flipBit(archive, 700), "s2: corrupt input"),
-                corruptArchive("corrupt first frame", archive -> flipBit(archive, 0), "while reading: s2: corrupt input"));
+                corruptArchive(
+                        "corrupt first frame", archive -> flipBit(archive, 0), "while reading: s2: corrupt input"));
     }
 
     private static Arguments corruptArchive(String description, UnaryOperator<byte[]> corruption, String error) {

@@ -179,7 +179,16 @@ final class TimelineChart {
             String x = formatLength(axis.toX(time));
             document.empty("line", "x1", x, "x2", x, "y1", TOP, "y2", y, "class", "grid");
             document.element(
-                    "text", DurationFormat.format(time), "x", x, "y", y + 13, "text-anchor", "middle", "class", "muted");
+                    "text",
+                    DurationFormat.format(time),
+                    "x",
+                    x,
+                    "y",
+                    y + 13,
+                    "text-anchor",
+                    "middle",
+                    "class",
+                    "muted");
         }
         for (FaultPeriod fault : faults) {
             double x = axis.toX(fault.from);

@@ -80,9 +80,8 @@ final class ClusterReconstructor {
         }
         if (streams.isEmpty()
                 && reports.stream().anyMatch(report -> report.info().streams() > 0)) {
-            throw new CaptureException(
-                    "the capture has stream counts but no stream details: capture with"
- + " 'nats server request jetstream --all'");
+            throw new CaptureException("the capture has stream counts but no stream details: capture with"
+                    + " 'nats server request jetstream --all'");
         }
         List<Server> servers = servers(streams);
         return new CapturedCluster(

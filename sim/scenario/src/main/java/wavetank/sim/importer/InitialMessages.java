@@ -55,7 +55,10 @@ final class InitialMessages {
             return Optional.empty();
         }
         if (!acceptsPlainPublishes(config)) {
-            notes.add("streams", "streams left empty because they hold counters or do not acknowledge publishes", config.name());
+            notes.add(
+                    "streams",
+                    "streams left empty because they hold counters or do not acknowledge publishes",
+                    config.name());
             return Optional.empty();
         }
         long perSubject = config.maxMsgsPerSubject() > 0 ? config.maxMsgsPerSubject() : Long.MAX_VALUE;
@@ -65,7 +68,10 @@ final class InitialMessages {
         if (size > maxPayload) {
             addNote(stream, config, "streams with fewer messages and bytes than captured, to keep runs short");
         } else if (count == perSubject && count < stream.messages()) {
-            addNote(stream, config, "streams with fewer, larger messages than captured, because all messages use one subject");
+            addNote(
+                    stream,
+                    config,
+                    "streams with fewer, larger messages than captured, because all messages use one subject");
         } else if (count < stream.messages()) {
             addNote(stream, config, "streams with fewer, larger messages than captured, to keep runs short");
         }
@@ -76,8 +82,7 @@ final class InitialMessages {
         notes.add("streams", note, config.name());
         String count = String.format(Locale.ROOT, "%,d", stream.messages());
         notes.addInline(
-                "messages of " + config.name(),
-                "captured: " + count + ", " + SizeFormat.formatRounded(stream.bytes()));
+                "messages of " + config.name(), "captured: " + count + ", " + SizeFormat.formatRounded(stream.bytes()));
     }
 
     /**

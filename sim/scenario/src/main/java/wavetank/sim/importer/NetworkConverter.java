@@ -35,8 +35,7 @@ final class NetworkConverter {
         if (live.latencies().isEmpty()) {
             return NetworkSpec.DEFAULT;
         }
-        notes.add(
-                "network", "latencies are half of the measured round-trip times; their variance is assumed");
+        notes.add("network", "latencies are half of the measured round-trip times; their variance is assumed");
         LinkRule route = rule(false, ROUTE_SPREAD, NetworkSpec.DEFAULT_ROUTE);
         LinkRule gateway = rule(true, GATEWAY_SPREAD, NetworkSpec.DEFAULT_GATEWAY);
         return new NetworkSpec(NetworkSpec.Transport.TCP, route, gateway, NetworkSpec.DEFAULT_CLIENT, pairs);

@@ -49,9 +49,8 @@ final class PseudonymMapper implements NameMapper {
             if (prefix == null
                     || equals <= space
                     || !line.substring(space + 1, equals).matches(prefix + "\\d{1,8}")) {
-                throw new CaptureException(
-                        "invalid line in the names file: '" + line + "' (expected KIND NAME = REAL NAME,"
- + " such as server n1 = nats-0)");
+                throw new CaptureException("invalid line in the names file: '" + line
+                        + "' (expected KIND NAME = REAL NAME," + " such as server n1 = nats-0)");
             }
             String kind = line.substring(0, space);
             names.put(

@@ -75,7 +75,10 @@ final class SanitizingNameMapper implements NameMapper {
                 candidate = sanitized + "_" + i;
             }
             if (!real.endsWith(candidate)) {
-                notes.add(section, "renamed because the original name is invalid or ambiguous in a scenario", real + " = " + candidate);
+                notes.add(
+                        section,
+                        "renamed because the original name is invalid or ambiguous in a scenario",
+                        real + " = " + candidate);
                 if (kind.equals("stream")) {
                     notes.addInline(candidate, "original name: " + real);
                 }

@@ -49,7 +49,10 @@ final class StreamConverter {
         StreamConfig config = config(stream);
         boolean isPlaced = stream.servers().size() == config.numReplicas();
         if (!isPlaced && !stream.servers().isEmpty()) {
-            notes.add(SECTION, "streams placed automatically because their peer count differed from their replica count", config.name());
+            notes.add(
+                    SECTION,
+                    "streams placed automatically because their peer count differed from their replica count",
+                    config.name());
             notes.addInline(config.name(), "on " + String.join(", ", stream.servers()));
         }
         Optional<StreamSpec.Preload> messages = initialMessages.forStream(stream, config);
@@ -121,7 +124,10 @@ final class StreamConverter {
             return null;
         }
         if (source.external() != null || !streams.contains(source.name())) {
-            notes.add(SECTION, "omitted mirrors and sources whose origin is external or was not captured", stream + " from " + source.name());
+            notes.add(
+                    SECTION,
+                    "omitted mirrors and sources whose origin is external or was not captured",
+                    stream + " from " + source.name());
             notes.addInline(stream, "without its mirror or source " + source.name());
             return null;
         }

@@ -260,7 +260,8 @@ final class ScenarioImporterTest {
             assertThat(cluster.name()).isEqualTo("east");
             assertThat(cluster.servers()).hasSize(5);
         });
-        assertThat(result.notes()).anyMatch(note -> note.startsWith("streams with fewer messages and bytes than captured"));
+        assertThat(result.notes())
+                .anyMatch(note -> note.startsWith("streams with fewer messages and bytes than captured"));
     }
 
     /** Placement depends on free space, and really storing terabytes would be too slow. */

@@ -66,7 +66,8 @@ final class ControlInterpreter {
                     timeScale.setSpeed(speed);
                     return ControlResponse.ok(SPEED + " " + text);
                 })
-                .orElseGet(() -> ControlResponse.error("invalid speed '" + text + "': expected a factor such as 10x, max, or 0"));
+                .orElseGet(() -> ControlResponse.error(
+                        "invalid speed '" + text + "': expected a factor such as 10x, max, or 0"));
     }
 
     /** Returns the virtual time and the state of each server. */

@@ -198,8 +198,8 @@ public final class ServedCluster implements AutoCloseable {
      */
     public static ServedCluster start(Settings settings) {
         double factor = TimeScale.parseSpeed(settings.speed())
-                .orElseThrow(() ->
-                        new IllegalArgumentException("invalid speed '" + settings.speed() + "': expected a factor such as 10x, or max"));
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "invalid speed '" + settings.speed() + "': expected a factor such as 10x, or max"));
         ControlOutput output = new ControlOutput();
         ScenarioRun run =
                 new ScenarioRun(settings.source().scenario(), settings.seed(), CliStyle.MODERN, output, false);

@@ -106,7 +106,9 @@ final class JavaClientStoresTest {
     private static void await(String description, BooleanSupplier condition) throws InterruptedException {
         long end = System.nanoTime() + TIMEOUT.toNanos();
         while (!condition.getAsBoolean()) {
-            assertThat(System.nanoTime()).as("timed out waiting for " + description).isLessThan(end);
+            assertThat(System.nanoTime())
+                    .as("timed out waiting for " + description)
+                    .isLessThan(end);
             Thread.sleep(5);
         }
     }

@@ -544,8 +544,7 @@ final class ServedClusterTest {
     void rejectsControlCommandAfterClose() {
         ServedCluster cluster = ServedCluster.start(ServedCluster.Settings.of("C1:3", 11, "max"));
         cluster.close();
-        assertThat(cluster.execute("status"))
-                .isEqualTo(new ControlResponse(false, "the cluster has been shut down"));
+        assertThat(cluster.execute("status")).isEqualTo(new ControlResponse(false, "the cluster has been shut down"));
     }
 
     /** Sends commands as a client and returns the output after the INFO line, up to {@code end}. */

@@ -91,7 +91,9 @@ final class SocketFuzzTest {
             try {
                 runClient(client, socket);
             } catch (IOException e) {
-                assertThat(e).as("connection closed by the server").hasMessageMatching("(?i).*(reset|pipe|abort|closed).*");
+                assertThat(e)
+                        .as("connection closed by the server")
+                        .hasMessageMatching("(?i).*(reset|pipe|abort|closed).*");
             }
         }
         assertThat(runValidClient()).contains("MSG well 1 2\r\nok\r\n");

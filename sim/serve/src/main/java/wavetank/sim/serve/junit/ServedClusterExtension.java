@@ -35,7 +35,8 @@ final class ServedClusterExtension implements BeforeAllCallback, ParameterResolv
     public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
         ServedCluster cluster = context.getStore(NAMESPACE).get(ServedCluster.class, ServedCluster.class);
         if (cluster == null) {
-            throw new IllegalStateException("cannot inject a cluster: the test class is not annotated with @WavetankCluster");
+            throw new IllegalStateException(
+                    "cannot inject a cluster: the test class is not annotated with @WavetankCluster");
         }
         return cluster;
     }
