@@ -12,7 +12,7 @@ import wavetank.sim.cluster.SimServer;
 import wavetank.sim.run.ClusterFixture;
 
 /**
- * What is there after all servers were killed and started again, as seen on three real ones
+ * Tests the state that survives killing and restarting all servers, as observed on three real servers
  * ({@code sim/conformance/tool/commands/restarts.txt}).
  */
 final class RestartedClusterTest {

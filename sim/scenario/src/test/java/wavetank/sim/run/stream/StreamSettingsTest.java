@@ -37,7 +37,7 @@ final class StreamSettingsTest {
             ClusterFixture.start("scenario: settings\nclusters: [{name: C1, servers: 3}]\n", 4);
     private final CapturedResponseChecker checker = new CapturedResponseChecker(fixture);
 
-    /** Lines are as {@code sim/conformance/api/capture.py} says. */
+    /** {@code sim/conformance/api/capture.py} describes the capture format. */
     @ParameterizedTest
     @ValueSource(
             strings = {

@@ -54,7 +54,7 @@ final class CapturedRealCliTest {
     /** Matches a message dump, which is compared as text rather than as JSON. */
     private static final Pattern DUMP = Pattern.compile("\\{\"Subject\"");
 
-    /** Of {@code sim/conformance/tool}, with the folders of their captures. */
+    /** Maps each plan in {@code sim/conformance/tool} to the folder of its captures. */
     private static final Map<String, String> PLANS = Map.of(
             "servers", "15-servers-and-accounts",
             "streams", "16-streams-and-consumers",

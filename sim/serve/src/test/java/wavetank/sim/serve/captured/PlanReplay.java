@@ -23,8 +23,8 @@ import wavetank.sim.serve.RealNatsCli;
 import wavetank.sim.serve.ServedRun;
 
 /**
- * A plan of {@code sim/conformance/tool}, by which the real tool was captured at real servers, carried out at simulated
- * ones. Its README tells what the lines mean.
+ * Replays a capture plan from {@code sim/conformance/tool} with the real CLI against simulated servers. The README in
+ * that directory describes the format.
  */
 final class PlanReplay {
     private static final Pattern WORD = Pattern.compile("\"([^\"]*)\"|'([^']*)'|(\\S+)");
