@@ -118,7 +118,7 @@ public final class JetStreamServer {
 
         // State that the layers above share.
         this.meta = new MetaGroup(env, nodes, policy);
-        this.replicas = new ReplicaRegistry(this::onReservationChanged);
+        this.replicas = new ReplicaRegistry(runtime, this::onReservationChanged);
         this.usage = new AccountUsageTracker(server, replicas, meta);
         this.clusterView = new LeaderClusterView(spec, env, nodes, meta, replicas, this::isDraining);
         ClusterInfoFactory clusterInfos = new ClusterInfoFactory(spec, env, nodes, directory);
@@ -312,16 +312,6 @@ public final class JetStreamServer {
     /** Returns whether this server subscribes to the {@code $SYS.REQ} subject. */
     public boolean hasService(String subject) {
         return dispatcher.hasService(subject);
-    }
-
-    /** Returns whether a stream led by this server captures the subject. */
-    public boolean hasInterest(String account, String subject) {
-        return replicas.findLeader(account, subject) != null;
-    }
-
-    /** Returns whether a stream led by this server has exactly this subject in its configuration. */
-    public boolean hasLiteralInterest(String account, String subject) {
-        return replicas.hasLiteralInterest(account, subject);
     }
 
     /** Returns whether this server leads the consumer. Only the leader receives pull requests and acknowledgments. */

@@ -39,8 +39,11 @@ public interface ServerRuntime extends Scheduler, Outbox, RaftHost {
     /** Writes a line to the server log. */
     void log(LogLevel level, String line);
 
-    /** Signals that a stream on this server has started or stopped subscribing to these subjects. */
-    void onInterestChanged(String account, List<String> subjects);
+    /** Subscribes a stream leader on this server to its subjects, so that messages on them are routed here. */
+    void subscribeStream(String account, List<String> subjects);
+
+    /** Removes subscriptions made with {@link #subscribeStream}. */
+    void unsubscribeStream(String account, List<String> subjects);
 
     /** Publishes an unsolicited report to the subscribers in an account. */
     void publish(String account, String subject, ApiResponse report);

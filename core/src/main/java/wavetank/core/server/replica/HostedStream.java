@@ -47,6 +47,9 @@ public final class HostedStream implements NameIndex.Item {
     /** Whether a write to the store has failed. The store then rejects all further writes. */
     boolean writeFailed;
 
+    /** The subjects that this replica is subscribed to. Empty unless it is the leader. */
+    List<String> subscribedSubjects = List.of();
+
     boolean migrationScheduled;
     boolean interestCheckScheduled;
 

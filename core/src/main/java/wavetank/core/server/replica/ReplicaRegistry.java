@@ -15,6 +15,7 @@ import wavetank.core.api.stream.StreamSource;
 import wavetank.core.api.subject.SubjectTree;
 import wavetank.core.meta.StreamAssignment;
 import wavetank.core.server.env.ServerDisk;
+import wavetank.core.server.env.ServerRuntime;
 import wavetank.core.stream.store.StorageQuota;
 import wavetank.core.stream.store.StorageUsage;
 
@@ -22,6 +23,7 @@ import wavetank.core.stream.store.StorageUsage;
 public final class ReplicaRegistry {
     private final SortedMap<String, NameIndex<HostedStream>> accounts = new TreeMap<>();
 
+    /** The stream leaders by account and subscribed subject. */
     private final SortedMap<String, SubjectTree<HostedStream>> subjects = new TreeMap<>();
 
     /** Mirrors by the key of their upstream stream, then by name. */
@@ -34,10 +36,12 @@ public final class ReplicaRegistry {
     private final Map<Storage, Long> reserved = new EnumMap<>(Storage.class);
 
     private final Runnable reservationChanged;
+    private final ServerRuntime runtime;
 
     /** Creates an empty registry that runs {@code reservationChanged} whenever the reserved bytes change. */
-    public ReplicaRegistry(Runnable reservationChanged) {
+    public ReplicaRegistry(ServerRuntime runtime, Runnable reservationChanged) {
         this.reservationChanged = reservationChanged;
+        this.runtime = runtime;
     }
 
     /** Returns the local replica of a stream, or null. */
@@ -130,17 +134,38 @@ public final class ReplicaRegistry {
     }
 
     void clear() {
-        streams().forEach(hosted -> hosted.node.store().setUsageTracker(null));
+        for (HostedStream hosted : streams()) {
+            hosted.node.store().setUsageTracker(null);
+            setSubscriptions(hosted, List.of());
+        }
         accounts.clear();
         subjects.clear();
         mirrors.clear();
         reserved.clear();
     }
 
+    /** Subscribes the replica to its stream's subjects if it is the leader, and unsubscribes it otherwise. */
+    void updateSubscriptions(HostedStream hosted) {
+        setSubscriptions(
+                hosted, hosted.node.isLeader() ? hosted.assignment.config().subjects() : List.of());
+    }
+
+    private void setSubscriptions(HostedStream hosted, List<String> wanted) {
+        List<String> current = hosted.subscribedSubjects;
+        if (wanted.equals(current)) {
+            return;
+        }
+        hosted.subscribedSubjects = wanted;
+        String account = hosted.assignment.account();
+        SubjectTree<HostedStream> tree = subjects.computeIfAbsent(account, name -> new SubjectTree<>());
+        current.forEach(subject -> tree.remove(subject, hosted));
+        runtime.unsubscribeStream(account, current);
+        wanted.forEach(subject -> tree.add(subject, hosted));
+        runtime.subscribeStream(account, wanted);
+    }
+
     private void index(HostedStream hosted) {
-        SubjectTree<HostedStream> tree =
-                subjects.computeIfAbsent(hosted.assignment.account(), account -> new SubjectTree<>());
-        hosted.assignment.config().subjects().forEach(subject -> tree.add(subject, hosted));
+        updateSubscriptions(hosted);
         StreamSource mirror = hosted.assignment.config().mirror();
         if (mirror != null && mirror.external() == null) {
             mirrors.computeIfAbsent(ServerDisk.key(hosted.assignment.account(), mirror.name()), key -> new TreeMap<>())
@@ -149,10 +174,7 @@ public final class ReplicaRegistry {
     }
 
     private void unindex(HostedStream hosted) {
-        SubjectTree<HostedStream> tree = subjects.get(hosted.assignment.account());
-        if (tree != null) {
-            hosted.assignment.config().subjects().forEach(subject -> tree.remove(subject, hosted));
-        }
+        setSubscriptions(hosted, List.of());
         StreamSource mirror = hosted.assignment.config().mirror();
         String upstreamKey = mirror == null ? "" : ServerDisk.key(hosted.assignment.account(), mirror.name());
         SortedMap<String, HostedStream> siblings = mirrors.get(upstreamKey);
@@ -175,24 +197,11 @@ public final class ReplicaRegistry {
         }
         HostedStream[] first = new HostedStream[1];
         tree.match(subject, hosted -> {
-            if (hosted.node.isLeader() && (first[0] == null || isBefore(hosted, first[0]))) {
+            if (first[0] == null || isBefore(hosted, first[0])) {
                 first[0] = hosted;
             }
         });
         return first[0];
-    }
-
-    /** Returns whether a stream led by this server has exactly this subject in its configuration. */
-    public boolean hasLiteralInterest(String account, String subject) {
-        SubjectTree<HostedStream> tree = subjects.get(account);
-        boolean[] found = new boolean[1];
-        if (tree != null) {
-            tree.match(
-                    subject,
-                    hosted -> found[0] |= hosted.node.isLeader()
-                            && hosted.assignment.config().subjects().contains(subject));
-        }
-        return found[0];
     }
 
     private static boolean isBefore(HostedStream a, HostedStream b) {

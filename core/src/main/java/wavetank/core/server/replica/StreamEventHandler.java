@@ -72,9 +72,10 @@ final class StreamEventHandler implements StreamListener {
         if (hosted == null) {
             return;
         }
+        replicas.updateSubscriptions(hosted);
         directGets.onLeaderChanged(hosted, leader);
         sources.reconcile(hosted);
-        server.runtime().onInterestChanged(node.account(), node.config().subjects());
+
         RaftMember member = node.memberOrNull();
         if (!leader) {
             if (member != null && member.view().leader() != RaftView.NO_PEER) {

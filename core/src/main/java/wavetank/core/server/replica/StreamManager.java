@@ -236,9 +236,7 @@ public final class StreamManager {
         boolean configChanged =
                 isUpdate && !recovering && !hosted.assignment.config().equals(next.config());
         boolean responds = !recovering && !next.reply().isNone();
-        notifyInterestChanged(hosted);
         replicas.reassign(hosted, next);
-        notifyInterestChanged(hosted);
         hosted.responded = true;
         hosted.files.updateIdentity(next);
         RaftMember member = hosted.node.memberOrNull();
@@ -264,6 +262,7 @@ public final class StreamManager {
         } else if (member == null) {
             hosted.sendStateWhenLeader = true;
             hosted.node.attach(raftNodes.start(after, recovering, hosted.node));
+            replicas.updateSubscriptions(hosted);
             if (wasUnreplicated && responds) {
                 events.respondWithInfo(hosted, "stream_update_response", false);
             }
@@ -281,15 +280,6 @@ public final class StreamManager {
                 events.respondWithInfo(hosted, "stream_update_response", false);
             }
             migration.schedule(hosted);
-        }
-    }
-
-    private void notifyInterestChanged(HostedStream hosted) {
-        if (hosted.node.isLeader()) {
-            server.runtime()
-                    .onInterestChanged(
-                            hosted.assignment.account(),
-                            hosted.assignment.config().subjects());
         }
     }
 
@@ -328,7 +318,6 @@ public final class StreamManager {
         if (hosted == null) {
             return;
         }
-        notifyInterestChanged(hosted);
         for (HostedConsumer consumer : List.copyOf(hosted.consumers.values())) {
             if (!isStreamDeleted) {
                 raftNodes.stopIfRaceLost(ShutdownRace.CONSUMER_LEAVES_WITH_STREAM, consumer.node.memberOrNull());

@@ -11,6 +11,8 @@ import wavetank.core.kernel.RandomStream;
 import wavetank.core.raft.storage.FileCorruption;
 import wavetank.core.raft.storage.RaftStorage;
 import wavetank.core.raft.storage.WriteKind;
+import wavetank.core.server.meta.MetaGroup;
+import wavetank.sim.cluster.host.Host;
 import wavetank.sim.cluster.raft.MultiRaftRuntime;
 import wavetank.sim.cluster.raft.StorageLoss;
 import wavetank.sim.net.Latency;
@@ -43,7 +45,7 @@ public final class DiskController {
                 .corruptMessages(
                         corruption,
                         (store, draw) -> random.unit(RandomStream.DAMAGE, store << 32 | server.index(), draw, now()));
-        runtime.reportLoss(server, affected, StorageLoss.DAMAGED);
+        server.reportLoss(affected, StorageLoss.DAMAGED);
     }
 
     /** Corrupts the logs of all Raft groups on the server. */
@@ -54,7 +56,7 @@ public final class DiskController {
                 affected.add(file.group());
             }
         }
-        runtime.reportLoss(server, affected, StorageLoss.DAMAGED);
+        server.reportLoss(affected, StorageLoss.DAMAGED);
     }
 
     /** Corrupts the term and vote files of all Raft groups on the server. */
@@ -62,7 +64,7 @@ public final class DiskController {
         for (SimServer.StoredGroup file : server.fileBackedGroups()) {
             file.storage().corruptTermVote(corruption, randomNumbers(server, file));
         }
-        runtime.reportLoss(server, server.storedGroupNames(false), StorageLoss.VOTE);
+        server.reportLoss(server.storedGroupNames(false), StorageLoss.VOTE);
     }
 
     /** Corrupts the peer files of all Raft groups on the server. */
@@ -70,7 +72,7 @@ public final class DiskController {
         for (SimServer.StoredGroup file : server.fileBackedGroups()) {
             file.storage().corruptPeers(corruption, randomNumbers(server, file));
         }
-        runtime.reportLoss(server, server.storedGroupNames(false), StorageLoss.PEERS);
+        server.reportLoss(server.storedGroupNames(false), StorageLoss.PEERS);
     }
 
     /** Corrupts the server's consumer state files. */
@@ -79,7 +81,7 @@ public final class DiskController {
                 .corruptConsumerStates(
                         corruption,
                         (store, draw) -> random.unit(RandomStream.DAMAGE, store << 32 | server.index(), ~draw, now()));
-        runtime.reportLoss(server, affected, StorageLoss.DAMAGED);
+        server.reportLoss(affected, StorageLoss.DAMAGED);
     }
 
     /** Corrupts the stream configuration files, so that their checksums do not match. */
@@ -111,12 +113,12 @@ public final class DiskController {
                 affected.add(file.group());
             }
         }
-        if (affected.contains(MetaGroupFaults.META)) {
-            runtime.reportLoss(server, server.storedGroupNames(false), StorageLoss.DAMAGED);
-            runtime.reportLoss(server, server.disk().groups(), StorageLoss.DAMAGED);
+        if (affected.contains(MetaGroup.NAME)) {
+            server.reportLoss(server.storedGroupNames(false), StorageLoss.DAMAGED);
+            server.reportLoss(server.disk().groups(), StorageLoss.DAMAGED);
         } else {
-            runtime.reportLoss(server, affected, StorageLoss.DAMAGED);
-            runtime.reportLoss(server, server.disk().consumerGroupsOf(affected), StorageLoss.DAMAGED);
+            server.reportLoss(affected, StorageLoss.DAMAGED);
+            server.reportLoss(server.disk().consumerGroupsOf(affected), StorageLoss.DAMAGED);
         }
     }
 
@@ -134,7 +136,7 @@ public final class DiskController {
     public void loseSyncs(SimServer server, WriteKind write, int count) {
         forEachStorage(server, storage -> storage.loseSyncs(now(), write, count));
         if (write == WriteKind.VOTE) {
-            runtime.reportLoss(server, server.storedGroupNames(false), StorageLoss.VOTE);
+            server.reportLoss(server.storedGroupNames(false), StorageLoss.VOTE);
         }
     }
 
@@ -170,7 +172,7 @@ public final class DiskController {
         long blocks = server.disk().bytesWithoutIndex() / READ_BLOCK_BYTES;
         return blocks
                 * blockLatency.sample(
-                        random.bits(RandomStream.DISK, SimCluster.NO_GROUP, server.index(), server.startCount()));
+                        random.bits(RandomStream.DISK, Host.NO_GROUP, server.index(), server.incarnation()));
     }
 
     /** Returns whether a slow-disk fault is active on the server. */

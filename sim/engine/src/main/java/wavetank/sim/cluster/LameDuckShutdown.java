@@ -4,7 +4,9 @@ import java.util.List;
 import wavetank.core.kernel.Micros;
 import wavetank.core.kernel.RandomStream;
 import wavetank.core.server.JetStreamServer;
+import wavetank.sim.cluster.client.ClientRegistry;
 import wavetank.sim.cluster.client.SimClient;
+import wavetank.sim.cluster.raft.MultiRaftRuntime;
 
 /**
  * The part of lame-duck mode that follows the leadership transfers (NATS {@code lameDuckMode}): JetStream stops,
@@ -14,14 +16,21 @@ final class LameDuckShutdown {
     /** Upper bound as in NATS, so that ten clients do not take two minutes. */
     private static final long MAX_CLOSE_INTERVAL = Micros.SECOND;
 
-    private final SimCluster cluster;
+    private final MultiRaftRuntime runtime;
+    private final ClientRegistry registry;
     private final SimServer host;
     private final JetStreamServer server;
     private final Runnable endProcess;
     private final int incarnation;
 
-    LameDuckShutdown(SimCluster cluster, SimServer host, JetStreamServer server, Runnable endProcess) {
-        this.cluster = cluster;
+    LameDuckShutdown(
+            MultiRaftRuntime runtime,
+            ClientRegistry registry,
+            SimServer host,
+            JetStreamServer server,
+            Runnable endProcess) {
+        this.runtime = runtime;
+        this.registry = registry;
         this.host = host;
         this.server = server;
         this.endProcess = endProcess;
@@ -30,18 +39,14 @@ final class LameDuckShutdown {
 
     /** Runs the action after {@code delay} µs, unless the process has ended by then. */
     private void after(long delay, Runnable action) {
-        cluster.loop().at(cluster.now() + delay, () -> {
-            if (host.isRunning() && host.incarnation() == incarnation) {
-                cluster.whenAwake(host, action);
-            }
-        });
+        runtime.loop().at(runtime.now() + delay, () -> host.runInProcess(incarnation, action));
     }
 
     /** Starts the shutdown after {@code delay} µs, which gives leadership transfers time to complete. */
     void start(long delay) {
         after(delay, () -> {
             server.stopJetStream();
-            List<SimClient> clients = cluster.clientsOf(host);
+            List<SimClient> clients = registry.clientsOf(host);
             if (clients.isEmpty()) {
                 endProcess.run();
                 return;
@@ -57,13 +62,13 @@ final class LameDuckShutdown {
 
     private void closeClients(List<SimClient> clients, int next, long interval) {
         if (clients.get(next).isConnected()) {
-            cluster.dropClient(clients.get(next), "Server Shutdown");
+            registry.drop(clients.get(next), "Server Shutdown");
         }
         if (next == clients.size() - 1) {
             endProcess.run();
             return;
         }
-        long randomDelay = cluster.random().below(interval, RandomStream.TICKER, host.index(), cluster.now(), next);
+        long randomDelay = runtime.random().below(interval, RandomStream.TICKER, host.index(), runtime.now(), next);
         after(Math.max(randomDelay, interval / 2), () -> closeClients(clients, next + 1, interval));
     }
 }

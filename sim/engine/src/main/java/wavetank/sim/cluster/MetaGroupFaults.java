@@ -1,12 +1,13 @@
 package wavetank.sim.cluster;
 
 import java.util.List;
-import wavetank.sim.cluster.host.CrashPoints;
+import wavetank.core.server.meta.MetaGroup;
+import wavetank.sim.cluster.host.CrashSignal;
 import wavetank.sim.cluster.raft.GroupMember;
 
 /** Injects faults into one server's member of the meta group, like the nats-server tests do. */
 public final class MetaGroupFaults {
-    public static final String META = "_meta_";
+    public static final String META = MetaGroup.NAME;
 
     private final SimCluster cluster;
 
@@ -23,14 +24,14 @@ public final class MetaGroupFaults {
     /** Pauses or resumes applying meta entries. While paused, the server still persists and acknowledges them. */
     public void pauseApplies(SimServer server, boolean paused) {
         for (GroupMember member : metaMembers(server)) {
-            CrashPoints.runCrashable(paused ? member::pauseApply : member::resumeApply);
+            CrashSignal.runCrashable(paused ? member::pauseApply : member::resumeApply);
         }
     }
 
     /** Turns observer mode on or off. An observer never campaigns, and steps down if it is the leader. */
     public void setObserver(SimServer server, boolean observer) {
         for (GroupMember member : metaMembers(server)) {
-            CrashPoints.runCrashable(() -> setObserver(member, observer));
+            CrashSignal.runCrashable(() -> setObserver(member, observer));
         }
     }
 
@@ -43,7 +44,7 @@ public final class MetaGroupFaults {
 
     /** Deletes the meta group's directory on a stopped server. Streams and consumers are kept. */
     public void wipeMeta(SimServer server) {
-        assert !server.isRunning() : server.name() + " runs";
-        cluster.runtime().wipe(server, META);
+        assert !server.isRunning() : server.name() + " is running";
+        server.wipe(META);
     }
 }

@@ -17,7 +17,7 @@ import wavetank.sim.cluster.host.ServerState;
 import wavetank.sim.cluster.raft.DiskLatencyModel;
 import wavetank.sim.cluster.raft.MultiRaftRuntime;
 import wavetank.sim.cluster.raft.RaftMessageFilter;
-import wavetank.sim.cluster.raft.StorageLoss;
+import wavetank.sim.cluster.raft.RaftObserver;
 import wavetank.sim.loop.EventLoop;
 import wavetank.sim.net.Latency;
 import wavetank.sim.net.LinkMatrix;
@@ -78,8 +78,6 @@ public final class RaftSimulation {
     }
 
     private final Spec spec;
-    private final RandomSource random;
-    private final LinkMatrix links;
     private final MultiRaftRuntime runtime;
     private final EventLoop loop;
     private final List<SimServer> servers = new ArrayList<>();
@@ -88,8 +86,8 @@ public final class RaftSimulation {
     public RaftSimulation(Spec spec) {
         assert spec.servers() <= SimCluster.MAX_SERVERS : spec.servers();
         this.spec = spec;
-        this.random = new RandomSource(spec.seed());
-        this.links = new LinkMatrix(spec.servers(), spec.network());
+        RandomSource random = new RandomSource(spec.seed());
+        LinkMatrix links = new LinkMatrix(spec.servers(), spec.network());
         this.runtime = new MultiRaftRuntime(
                 links,
                 random,
@@ -100,8 +98,7 @@ public final class RaftSimulation {
         for (int i = 0; i < spec.servers(); i++) {
             SimServer server =
                     new SimServer(i, ClusterSpec.server("n" + (i + 1), "C1"), clock, spec.profile(), runtime);
-            server.setState(ServerState.UP);
-            server.startSyncing(0, spec.syncInterval(), random);
+            server.boot(spec.syncInterval());
             servers.add(server);
         }
         for (SimServer server : servers) {
@@ -176,7 +173,7 @@ public final class RaftSimulation {
     }
 
     public void setObserver(ClusterObserver observer) {
-        runtime.setObserver(observer);
+        runtime.setObserver(observer == ClusterObserver.NONE ? RaftObserver.NONE : observer);
     }
 
     // ---- faults
@@ -188,14 +185,11 @@ public final class RaftSimulation {
 
     /** Sends SIGKILL: the server's members stop immediately and its connections close. Its files survive. */
     public void kill(int server) {
-        assert isUp(server) || isPaused(server) : server + " does not run";
-        SimServer host = servers.get(server);
+        assert isUp(server) || isPaused(server) : server + " is not running";
+        servers.get(server).halt(ServerState.KILLED);
         for (RaftSimulationGroup group : simulationGroups) {
-            group.stop(server);
+            group.onServerStopped(server);
         }
-        host.stopSyncing(now());
-        runtime.discard(host.drainBacklog());
-        host.onProcessEnded(ServerState.KILLED, now());
         disconnect(server);
     }
 
@@ -208,19 +202,14 @@ public final class RaftSimulation {
         if (isUp(server) || isPaused(server)) {
             kill(server);
         }
-        SimServer host = servers.get(server);
-        host.setState(ServerState.POWER_OFF);
-        List<String> affectedGroups = host.powerOff(now(), mode, random);
-        runtime.reportLoss(host, affectedGroups, StorageLoss.UNSYNCED);
-        return !affectedGroups.isEmpty();
+        return servers.get(server).powerOff(mode);
     }
 
     /** Restarts a stopped server from its files and connects it immediately. */
     public void restart(int server) {
-        assert !isUp(server) && !isPaused(server) : server + " runs";
+        assert !isUp(server) && !isPaused(server) : server + " is running";
         SimServer host = servers.get(server);
-        host.setState(ServerState.UP);
-        host.startSyncing(now(), spec.syncInterval(), random);
+        host.boot(spec.syncInterval());
         reconnect(server);
         for (RaftSimulationGroup group : simulationGroups) {
             group.start(host);
@@ -247,19 +236,15 @@ public final class RaftSimulation {
 
     /** Sends SIGSTOP: the process does nothing, and incoming messages are queued. */
     public void pause(int server) {
-        assert isUp(server) : server + " does not run";
-        runtime.unquiesceGroupsOn(servers.get(server));
-        servers.get(server).setState(ServerState.PAUSED);
-        servers.get(server).pauseSyncing(now());
+        assert isUp(server) : server + " is not running";
+        servers.get(server).pause();
     }
 
     /** Sends SIGCONT: the process handles its queued messages in order, then its expired timers. */
     public void resume(int server) {
         SimServer host = servers.get(server);
         assert host.isPaused() : server + " is not paused";
-        host.setState(ServerState.UP);
-        host.resumeSyncing(now());
-        runtime.releaseBacklog(host);
+        host.resume();
     }
 
     public boolean isPaused(int server) {
@@ -268,8 +253,8 @@ public final class RaftSimulation {
 
     /** Deletes all data of a stopped server. */
     public void wipe(int server) {
-        assert !isUp(server) && !isPaused(server) : server + " runs";
-        runtime.wipe(servers.get(server));
+        assert !isUp(server) && !isPaused(server) : server + " is running";
+        servers.get(server).wipe();
     }
 
     /** Sets the filter that drops messages; null removes it. */
@@ -300,7 +285,7 @@ public final class RaftSimulation {
     // ---- used by the groups
 
     void startMember(RaftSimulationGroup group, int server) {
-        assert isUp(server) : server + " does not run";
+        assert isUp(server) : server + " is not running";
         group.start(servers.get(server));
     }
 
@@ -315,10 +300,6 @@ public final class RaftSimulation {
 
     MultiRaftRuntime runtime() {
         return runtime;
-    }
-
-    RandomSource random() {
-        return random;
     }
 
     Spec spec() {

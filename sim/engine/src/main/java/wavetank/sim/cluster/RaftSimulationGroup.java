@@ -12,7 +12,6 @@ import wavetank.core.raft.node.RaftNode;
 import wavetank.core.raft.storage.RaftSnapshot;
 import wavetank.core.raft.storage.RaftStorage;
 import wavetank.sim.cluster.raft.GroupMember;
-import wavetank.sim.cluster.raft.RaftEffectHandler;
 import wavetank.sim.cluster.raft.SimGroup;
 
 /** One Raft group of a {@link RaftSimulation}. Its state machine only counts the committed entries. */
@@ -232,22 +231,14 @@ public final class RaftSimulationGroup {
                 joined && !recovering,
                 false);
         CountingStateMachine stateMachine = new CountingStateMachine(index);
-        GroupMember member =
-                new GroupMember(group, server, new RaftNode(options, storage, simulation.random()), stateMachine);
+        GroupMember member = simulation.runtime().startMember(group, server, options, storage, stateMachine);
         stateMachine.member = member;
-        simulation.runtime().add(member);
-        RaftEffectHandler sink = simulation.runtime().sink();
-        sink.setMember(member);
-        member.node().start(simulation.now(), sink);
+
         member.startRunning();
         simulation.runtime().afterTask();
     }
 
-    void stop(int server) {
-        GroupMember member = group.member(server);
-        if (member != null) {
-            member.stop();
-        }
+    void onServerStopped(int server) {
         if (leader == server) {
             leader = RaftView.NO_PEER;
         }

@@ -1,8 +1,8 @@
 package wavetank.sim.cluster;
 
 import java.util.List;
+import java.util.function.Consumer;
 import wavetank.core.api.Advisory;
-import wavetank.core.api.ApiErrors;
 import wavetank.core.api.ApiRequest;
 import wavetank.core.api.ApiResponse;
 import wavetank.core.api.Inbox;
@@ -10,40 +10,39 @@ import wavetank.core.api.common.Headers;
 import wavetank.core.api.common.Payload;
 import wavetank.core.api.consumer.Delivery;
 import wavetank.core.backup.BackupFormat;
-import wavetank.core.kernel.RandomSource;
 import wavetank.core.raft.LogLevel;
 import wavetank.core.raft.RaftMember;
 import wavetank.core.raft.RaftOptions;
 import wavetank.core.raft.RaftProfile;
 import wavetank.core.raft.RaftTimings;
 import wavetank.core.raft.StateMachine;
-import wavetank.core.raft.node.RaftNode;
 import wavetank.core.raft.storage.RaftStorage;
 import wavetank.core.server.JetStreamServer;
 import wavetank.core.server.env.ServerRuntime;
 import wavetank.core.server.env.SystemMessage;
 import wavetank.sim.backup.BackupArchive;
+import wavetank.sim.cluster.client.ConnectionRegistry;
 import wavetank.sim.cluster.client.SourceTrafficPublisher;
-import wavetank.sim.cluster.host.CrashPoints;
+import wavetank.sim.cluster.client.SubjectRouter;
+import wavetank.sim.cluster.host.Host;
 import wavetank.sim.cluster.host.ServiceTimes;
 import wavetank.sim.cluster.raft.GroupMember;
 import wavetank.sim.cluster.raft.MultiRaftRuntime;
-import wavetank.sim.cluster.raft.RaftEffectHandler;
 import wavetank.sim.cluster.raft.SimGroup;
+import wavetank.sim.cluster.transport.ServerTransport;
 import wavetank.sim.json.AdvisoryJson;
 import wavetank.sim.json.ResponseWriter;
-import wavetank.sim.loop.EventLoop;
 
 /**
  * One incarnation of a server process, and the runtime that its {@link JetStreamServer} sees. Tasks that it schedules
  * are dropped when it ends.
  */
 final class ServerProcess implements ServerRuntime {
-    private final SimCluster cluster;
+    private final ServerTransport servers;
+    private final SubjectRouter router;
     private final SimServer host;
     private final int incarnation;
     private final MultiRaftRuntime runtime;
-    private final RandomSource random;
     private final RaftTimings timings;
     private JetStreamServer server;
     private final long startedAt;
@@ -54,35 +53,41 @@ final class ServerProcess implements ServerRuntime {
     /** Whether the loops of its Raft nodes have started. */
     private boolean raftStarted;
 
+    /** Creates the process of the host's current incarnation. */
     @SuppressWarnings("NullAway.Init") // the server is set by run(), which is called first
     ServerProcess(
-            SimCluster cluster, SimServer host, MultiRaftRuntime runtime, RandomSource random, RaftTimings timings) {
-        this.cluster = cluster;
+            SimServer host,
+            MultiRaftRuntime runtime,
+            ServerTransport servers,
+            SubjectRouter router,
+            ConnectionRegistry sockets,
+            RaftTimings timings) {
         this.host = host;
-        this.incarnation = host.nextIncarnation();
+        this.incarnation = host.incarnation();
         this.runtime = runtime;
-        this.random = random;
+        this.servers = servers;
+        this.router = router;
+        this.sockets = sockets;
         this.timings = timings;
         this.startedAt = runtime.now();
-        this.sockets = new ConnectionRegistry(cluster, host);
-        this.sourceTraffic = new SourceTrafficPublisher(cluster, host.index());
+        this.sourceTraffic = new SourceTrafficPublisher(router.interestTable(host.index()));
+    }
+
+    /** Runs an action on the host's process: now, after it resumes, or never if no process is running. */
+    static void runOn(SimServer host, Consumer<ServerProcess> action) {
+        JetStreamServer running = host.serverOrNull();
+        if (running != null) {
+            host.runInProcess(() -> action.accept((ServerProcess) running.runtime()));
+        }
     }
 
     void run(JetStreamServer newServer) {
         server = newServer;
-        host.onProcessStarted(this);
-        if (cluster.servers().size() == 1) {
+        host.attach(server);
+        if (servers.hosts().size() == 1) {
             schedule(ServiceTimes.BOOT, this::startRaftNodes);
         }
         server.start();
-    }
-
-    JetStreamServer server() {
-        return server;
-    }
-
-    boolean isAlive() {
-        return host.incarnation() == incarnation && host.isRunning();
     }
 
     /** Handles a new route. The first route starts the Raft nodes. */
@@ -99,7 +104,7 @@ final class ServerProcess implements ServerRuntime {
 
     void onRouteDisconnected(SimServer other) {
         server.routeDown(other.index());
-        cluster.interestTable(host.index()).onRouteChange();
+        router.interestTable(host.index()).onRouteChange();
     }
 
     private void startRaftNodes() {
@@ -120,19 +125,7 @@ final class ServerProcess implements ServerRuntime {
 
     @Override
     public void schedule(long micros, Runnable task) {
-        cluster.loop().at(now() + micros, () -> whenAwake(task));
-    }
-
-    /** Runs a task in this process: now, after it resumes, or never if it has ended. */
-    void whenAwake(Runnable task) {
-        if (!isAlive()) {
-            return;
-        }
-        if (host.isPaused()) {
-            host.addToBacklog(EventLoop.task(() -> whenAwake(task)));
-        } else {
-            CrashPoints.runCrashable(task);
-        }
+        runtime.loop().at(now() + micros, () -> host.runInProcess(incarnation, task));
     }
 
     // ---- messaging
@@ -144,7 +137,7 @@ final class ServerProcess implements ServerRuntime {
 
     @Override
     public void broadcast(SystemMessage message) {
-        for (SimServer other : cluster.servers()) {
+        for (Host other : servers.hosts()) {
             if (other != host) {
                 send(other.index(), message);
             }
@@ -153,7 +146,7 @@ final class ServerProcess implements ServerRuntime {
 
     @Override
     public void send(int to, SystemMessage message) {
-        cluster.serverTransport().sendSystem(host.index(), to, message);
+        servers.sendSystem(host.index(), to, message);
     }
 
     @Override
@@ -168,56 +161,42 @@ final class ServerProcess implements ServerRuntime {
 
     @Override
     public void reply(Inbox to, ApiResponse response) {
-        if (runtime.crashPoints().isCrashing(host.index())) {
-            return;
-        }
-        if (response instanceof ApiResponse.PubAck ack && runtime.isObserved()) {
-            runtime.observer().onPubAckSent(now(), host.index(), cluster.accountOf(to), to, ack);
-        } else if (isMessageLookupResult(response) && runtime.isObserved()) {
-            runtime.observer().onMessageLookup(now(), host.index(), to);
-        }
-        cluster.reply(host.index(), to, response);
+        router.respond(host.index(), to, response);
     }
 
     @Override
     public boolean deliver(Inbox to, Delivery delivery) {
-        if (runtime.isObserved() && delivery.consumer().isEmpty()) {
-            runtime.observer().onMessageLookup(now(), host.index(), to);
-        } else if (runtime.isObserved()) {
-            runtime.observer().onDeliverySent(now(), host.index(), cluster.accountOf(to), delivery);
-        }
-        return cluster.deliver(host.index(), to, delivery);
-    }
-
-    private static boolean isMessageLookupResult(ApiResponse response) {
-        return response instanceof ApiResponse.StoredMessage
-                || response instanceof ApiResponse.Failed failed
-                        && failed.error().equals(ApiErrors.NO_MESSAGE_FOUND);
+        return router.deliver(host.index(), to, delivery);
     }
 
     @Override
     public Inbox inbox(String account, String subject) {
-        return cluster.inbox(host.index(), account, subject);
+        return router.subjectInbox(host.index(), account, subject);
     }
 
     @Override
     public boolean hasExactInterest(Interest interest) {
-        return cluster.hasExactInterest(host.index(), interest);
+        return router.hasExactInterest(host.index(), interest);
     }
 
     @Override
-    public void onInterestChanged(String account, List<String> subjects) {
-        cluster.onStreamInterestChange(host.index(), account, subjects);
+    public void subscribeStream(String account, List<String> subjects) {
+        router.subscribeStream(host.index(), account, subjects);
+    }
+
+    @Override
+    public void unsubscribeStream(String account, List<String> subjects) {
+        router.unsubscribeStream(host.index(), account, subjects);
     }
 
     @Override
     public void addInterestListener(Interest interest, Runnable callback) {
-        cluster.interestTable(host.index()).watch(interest, callback);
+        router.interestTable(host.index()).watch(interest, callback);
     }
 
     @Override
     public void removeInterestListener(Interest interest, Runnable callback) {
-        cluster.interestTable(host.index()).unwatch(interest, callback);
+        router.interestTable(host.index()).unwatch(interest, callback);
     }
 
     @Override
@@ -232,34 +211,32 @@ final class ServerProcess implements ServerRuntime {
 
     @Override
     public boolean hasGateways() {
-        String own = host.spec().cluster();
-        return cluster.servers().stream()
-                .anyMatch(other -> !other.spec().cluster().equals(own));
+        return servers.hosts().stream().anyMatch(other -> !other.cluster().equals(host.cluster()));
     }
 
     @Override
     public boolean isConnected(Inbox to) {
-        return cluster.isConnected(host.index(), to);
+        return router.isConnected(host.index(), to);
     }
 
     @Override
     public boolean hasInterest(String account, String subject) {
-        return cluster.hasInterest(host.index(), account, subject);
+        return router.hasInterest(host.index(), account, subject);
     }
 
     @Override
-    public void publish(String account, Advisory.Event notice) {
-        cluster.publish(host.index(), account, notice.advisory().subject(), AdvisoryJson.write(notice));
+    public void publish(String account, Advisory.Event event) {
+        publish(account, event.advisory().subject(), Headers.NONE, AdvisoryJson.write(event));
     }
 
     @Override
     public void publish(String account, String subject, Headers headers, Payload payload) {
-        cluster.publish(host.index(), account, subject, headers, payload);
+        router.publish(host.index(), account, subject, headers, payload);
     }
 
     @Override
     public void publish(String account, String subject, ApiResponse report) {
-        cluster.publish(host.index(), account, subject, ResponseWriter.write(report));
+        publish(account, subject, Headers.NONE, ResponseWriter.write(report));
     }
 
     @Override
@@ -270,25 +247,25 @@ final class ServerProcess implements ServerRuntime {
     // ---- Raft
 
     @Override
-    public RaftMember startMember(MemberConfig start, StateMachine stateMachine) {
-        SimGroup group = runtime.getOrCreateGroup(start.group());
-        RaftStorage storage = host.storage(start.group());
+    public RaftMember startMember(MemberConfig config, StateMachine stateMachine) {
+        SimGroup group = runtime.getOrCreateGroup(config.group());
+        RaftStorage storage = host.storage(config.group());
         boolean isNew = storage == null;
         if (storage == null) {
-            storage = RaftStorage.bootstrap(start.bootstrapPeers(), start.bootstrapSize());
-            host.putStorage(now(), start.group(), storage, start.file());
+            storage = RaftStorage.bootstrap(config.bootstrapPeers(), config.bootstrapSize());
+            host.putStorage(now(), config.group(), storage, config.file());
         } else {
-            storage.rewriteUnreadablePeers(start.bootstrapPeers(), start.bootstrapSize());
+            storage.rewriteUnreadablePeers(config.bootstrapPeers(), config.bootstrapSize());
         }
         RaftOptions options = new RaftOptions(
-                group.id, host.index(), host.profile(), timings, start.recovering(), start.scaleUp(), start.observer());
-        RaftNode node = new RaftNode(options, storage, random);
-        GroupMember member = new GroupMember(group, host, node, stateMachine);
-        assert group.member(host.index()) == null : member + " runs already";
-        runtime.add(member);
-        RaftEffectHandler sink = runtime.sink();
-        sink.setMember(member);
-        node.start(now(), sink);
+                group.id,
+                host.index(),
+                host.profile(),
+                timings,
+                config.recovering(),
+                config.scaleUp(),
+                config.observer());
+        GroupMember member = runtime.startMember(group, host, options, storage, stateMachine);
         if (isNew) {
             createFiles(member);
         } else if (raftStarted) {

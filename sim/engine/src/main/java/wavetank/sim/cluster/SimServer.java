@@ -1,16 +1,13 @@
 package wavetank.sim.cluster;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
-import wavetank.core.kernel.Event;
 import wavetank.core.kernel.RandomSource;
 import wavetank.core.kernel.RandomStream;
 import wavetank.core.kernel.WallClock;
+import wavetank.core.raft.LogLevel;
 import wavetank.core.raft.RaftProfile;
 import wavetank.core.raft.storage.RaftStorage;
 import wavetank.core.raft.storage.SyncSchedule;
@@ -19,33 +16,29 @@ import wavetank.core.server.JetStreamServer;
 import wavetank.core.server.ServerInspector;
 import wavetank.core.server.env.ServerDisk;
 import wavetank.core.server.env.ServerRelease;
+import wavetank.sim.cluster.host.Host;
 import wavetank.sim.cluster.host.ServerState;
+import wavetank.sim.cluster.raft.GroupMember;
 import wavetank.sim.cluster.raft.MultiRaftRuntime;
 import wavetank.sim.cluster.raft.SimGroup;
+import wavetank.sim.cluster.raft.StorageLoss;
 
-/** A simulated machine: its state, clock and disk, and the server process that runs on it. */
-public final class SimServer {
+/**
+ * A simulated machine with its disk.
+ *
+ * <p>The lifecycle methods apply a start, pause, kill or power loss to this machine's Raft members and files. They are
+ * shared by {@link SimCluster} and {@link RaftSimulation}, which add the effects on peers and clients.
+ */
+public final class SimServer extends Host {
     /** The persisted state of one group. */
     record StoredGroup(String group, RaftStorage storage) {}
 
-    private final int index;
     private final ClusterSpec.Server spec;
 
     /** Holds the Raft storage that is on this machine's disk. */
     private final MultiRaftRuntime runtime;
 
-    private final WallClock clock;
     private final ServerDisk disk = new ServerDisk();
-
-    private final Deque<Event> backlog = new ArrayDeque<>();
-    private ServerState state = ServerState.DOWN;
-    private boolean overloaded;
-
-    private @Nullable ServerProcess process;
-    private int incarnation;
-
-    /** Number of running Raft nodes. */
-    private int memberCount;
 
     /** Number of Raft stores created so far. */
     private int storeCount;
@@ -53,32 +46,20 @@ public final class SimServer {
     /** Time between syncs of a store, in µs; 0 to sync every write. */
     private long syncInterval;
 
-    /** Source of the sync timers' phases; null while no process is syncing. */
-    private @Nullable RandomSource syncRandom;
+    /** Whether a process is syncing the stores. */
+    private boolean syncing;
 
     private RaftProfile profile;
     private RaftProfile nextProfile;
 
     /** Creates a stopped server that will first run the version {@code profile}. */
     SimServer(int index, ClusterSpec.Server spec, WallClock clock, RaftProfile profile, MultiRaftRuntime runtime) {
-        this.index = index;
+        super(index, spec.name(), spec.cluster(), clock);
         this.spec = spec;
         this.runtime = runtime;
-        this.clock = clock;
+
         this.profile = profile;
         this.nextProfile = profile;
-    }
-
-    public int index() {
-        return index;
-    }
-
-    public String name() {
-        return spec.name();
-    }
-
-    public String cluster() {
-        return spec.cluster();
     }
 
     public ClusterSpec.Server spec() {
@@ -100,129 +81,144 @@ public final class SimServer {
         return profile == RaftProfile.V2_12_1 ? ServerRelease.V2_12_1 : ServerRelease.V2_14_5;
     }
 
-    public ServerState state() {
-        return state;
-    }
-
-    /** Returns whether a process is running, even if it is paused. */
-    public boolean isRunning() {
-        return process != null;
-    }
-
-    /** Returns whether the server accepts new clients. */
-    public boolean acceptsClients() {
-        return state == ServerState.UP;
-    }
-
-    public boolean isPaused() {
-        return state == ServerState.PAUSED;
-    }
-
-    /** Returns whether the server handles incoming messages immediately. */
-    public boolean isResponsive() {
-        return !overloaded && !isPaused();
-    }
-
-    public void setOverloaded(boolean newOverloaded) {
-        overloaded = newOverloaded;
-    }
-
-    public boolean isOverloaded() {
-        return overloaded;
-    }
-
-    /** Returns the server process, or null if none is running. */
-    public @Nullable JetStreamServer serverOrNull() {
-        ServerProcess running = process;
-        return running == null ? null : running.server();
-    }
-
     /** Returns a read-only view of the server process, or null if it is stopped or paused. */
     public @Nullable ServerInspector insightOrNull() {
         JetStreamServer running = isPaused() ? null : serverOrNull();
         return running == null ? null : running.inspector();
     }
 
-    /** Returns whether every write is synced immediately. */
+    @Override
     public boolean syncsWrites() {
-        return syncRandom != null && syncInterval == 0;
-    }
-
-    /** Returns how many times the server has been started. */
-    public int startCount() {
-        return incarnation;
-    }
-
-    int incarnation() {
-        return incarnation;
-    }
-
-    public MultiRaftRuntime runtime() {
-        return runtime;
-    }
-
-    public WallClock clock() {
-        return clock;
+        return syncing && syncInterval == 0;
     }
 
     /** Shifts the server's wall clock by this many µs. Timers are not affected. */
     public void moveClock(long micros) {
-        clock.setSkew(clock.skewMicros() + micros);
+        clock().setSkew(clock().skewMicros() + micros);
     }
 
     ServerDisk disk() {
         return disk;
     }
 
-    void onProcessStarted(ServerProcess newProcess) {
-        process = newProcess;
-        state = ServerState.UP;
-    }
+    // ---- lifecycle
 
-    int memberCount() {
-        return memberCount;
-    }
-
-    public void memberStarted() {
-        memberCount++;
-    }
-
-    public void memberStopped() {
-        memberCount--;
-    }
-
-    int nextIncarnation() {
-        return ++incarnation;
-    }
-
-    void setState(ServerState newState) {
-        state = newState;
+    /** Returns the version that the next start will run. */
+    RaftProfile nextProfile() {
+        return nextProfile;
     }
 
     /**
-     * Ends the process and discards its in-memory state.
+     * Begins a new incarnation: recovers the files and starts syncing them.
      *
-     * @return the consumer groups whose latest state had not been written
+     * @param interval time between syncs in µs; 0 to sync every write
      */
-    List<String> onProcessEnded(ServerState newState, long now) {
-        process = null;
-        state = newState;
-        backlog.clear();
-        List<String> affectedGroups = disk.onProcessExit(newState == ServerState.DOWN, now);
+    void boot(long interval) {
+        beginIncarnation();
+        profile = nextProfile;
+        Consumer<String> warnings = line -> runtime.observer().onLog(runtime.now(), name(), LogLevel.WARN, line);
+        for (String group : disk.recover(profile, runtime::now, warnings)) {
+            RaftStorage storage = storage(group);
+            if (storage != null) {
+                storage.discard();
+            }
+        }
+        syncInterval = interval;
+        setSyncing(true);
+    }
+
+    /** Attaches the JetStream process of the current incarnation. */
+    void attach(JetStreamServer process) {
+        setProcess(process);
+    }
+
+    /** Enters a shutdown state in which the process keeps running. Pending crash points are disarmed. */
+    void beginShutdown(ServerState shutdownState) {
+        runtime.crashPoints().disarm(this);
+        setState(shutdownState);
+    }
+
+    /** Freezes the process: it queues its input and does not sync. */
+    void pause() {
+        runtime.unquiesceGroupsOn(this);
+        setState(ServerState.PAUSED);
+        storedGroups().forEach(stored -> stored.storage().pauseSyncs(runtime.now()));
+        disk.pauseSyncs();
+    }
+
+    /** Resumes a paused process. Overdue syncs happen now, and the queued input is handled in order. */
+    void resume() {
+        setState(ServerState.UP);
+        storedGroups().forEach(stored -> stored.storage().resumeSyncs(runtime.now()));
+        disk.resumeSyncs();
+        runtime.releaseBacklog(this);
+    }
+
+    /** Ends the process: stops its Raft members and discards its queued input and in-memory state. */
+    void halt(ServerState finalState) {
+        runtime.crashPoints().disarm(this);
+        runtime.membersOf(index()).forEach(GroupMember::stop);
+        reportLoss(storedGroupNames(true), StorageLoss.MEMORY);
+        setSyncing(false);
+        runtime.discard(drainBacklog());
+        setProcess(null);
+        setState(finalState);
+        List<String> unwrittenConsumers = disk.onProcessExit(finalState == ServerState.DOWN, runtime.now());
         for (StoredGroup stored : storedGroups()) {
             if (!stored.storage().isFile()) {
                 stored.storage().loseMemory();
             }
             updateWriteFailure(stored.storage());
         }
-        return affectedGroups;
+        reportLoss(unwrittenConsumers, StorageLoss.UNSYNCED);
+    }
+
+    /** Applies a power loss to the disk and returns whether any data was lost. The process must have ended. */
+    boolean powerOff(UnsyncedWritePolicy mode) {
+        setState(ServerState.POWER_OFF);
+        long now = runtime.now();
+        RandomSource random = runtime.random();
+        List<String> affectedGroups = new ArrayList<>(disk.powerOff(
+                mode, syncInterval == 0, number -> random.bits(RandomStream.DISK, index(), -1 - number, now)));
+        for (StoredGroup stored : storedGroups()) {
+            long draw = random.bits(RandomStream.DISK, index(), stored.storage().number(), now);
+            boolean lostEntries = stored.storage().powerOff(now, mode, draw) > 0;
+            if (lostEntries && !affectedGroups.contains(stored.group())) {
+                affectedGroups.add(stored.group());
+            }
+        }
+        reportLoss(affectedGroups, StorageLoss.UNSYNCED);
+        return !affectedGroups.isEmpty();
+    }
+
+    // ---- storage
+
+    /** Deletes the store directory of a stopped server. */
+    void wipe() {
+        List<String> groups = storedGroupNames(false);
+        reportLoss(groups, StorageLoss.WIPED);
+        groups.forEach(group -> runtime.observer().onStorageDeleted(group, index()));
+        disk.wipe();
+        runtime.allGroups().forEach(group -> runtime.setStorage(group, index(), null));
+    }
+
+    /** Deletes one group's storage on a stopped server. */
+    void wipe(String group) {
+        reportLoss(List.of(group), StorageLoss.WIPED);
+        runtime.observer().onStorageDeleted(group, index());
+        deleteStorage(group);
+    }
+
+    /** Notifies the observer that this server has lost data of these groups. */
+    void reportLoss(List<String> groups, StorageLoss loss) {
+        groups.forEach(group -> runtime.observer().onStorageLoss(group, index(), loss));
     }
 
     /** Returns the Raft storage on this machine, in group order. */
     private List<StoredGroup> storedGroups() {
         List<StoredGroup> all = new ArrayList<>();
         for (SimGroup group : runtime.allGroups()) {
-            RaftStorage storage = runtime.storage(group, index);
+            RaftStorage storage = runtime.storage(group, index());
             if (storage != null) {
                 all.add(new StoredGroup(group.name, storage));
             }
@@ -230,14 +226,15 @@ public final class SimServer {
         return all;
     }
 
-    public @Nullable RaftStorage storage(String group) {
+    @Nullable
+    RaftStorage storage(String group) {
         SimGroup found = runtime.findGroup(group);
-        return found == null ? null : runtime.storage(found, index);
+        return found == null ? null : runtime.storage(found, index());
     }
 
     void putStorage(long now, String group, RaftStorage storage, boolean file) {
         storage.assignToDisk(storeCount++, file);
-        runtime.setStorage(runtime.getOrCreateGroup(group), index, storage);
+        runtime.setStorage(runtime.getOrCreateGroup(group), index(), storage);
         updateWriteFailure(storage);
         storage.setSyncSchedule(now, syncSchedule(storage.number(), now));
     }
@@ -252,33 +249,10 @@ public final class SimServer {
         storage.failWrites(storage.isFile() && disk.isFull() ? ServerDisk.NO_SPACE : null);
     }
 
-    /** Starts syncing the stores every {@code interval} µs, or on every write if it is 0. */
-    void startSyncing(long now, long interval, RandomSource random) {
-        syncInterval = interval;
-        syncRandom = random;
-        resetSyncTimers(now);
-    }
-
-    /** Suspends syncing while the process is paused. */
-    void pauseSyncing(long now) {
-        storedGroups().forEach(stored -> stored.storage().pauseSyncs(now));
-        disk.pauseSyncs();
-    }
-
-    /** Resumes syncing. Syncs that came due during the pause happen now. */
-    void resumeSyncing(long now) {
-        storedGroups().forEach(stored -> stored.storage().resumeSyncs(now));
-        disk.resumeSyncs();
-    }
-
-    /** Stops syncing after the process has ended. */
-    void stopSyncing(long now) {
-        syncRandom = null;
-        resetSyncTimers(now);
-    }
-
-    /** Restarts the sync timers. A stream's message store and its Raft log have separate timers. */
-    private void resetSyncTimers(long now) {
+    /** Starts or stops the sync timers. A stream's message store and its Raft log have separate timers. */
+    private void setSyncing(boolean enabled) {
+        syncing = enabled;
+        long now = runtime.now();
         for (StoredGroup stored : storedGroups()) {
             stored.storage().setSyncSchedule(now, syncSchedule(stored.storage().number(), now));
         }
@@ -286,31 +260,13 @@ public final class SimServer {
     }
 
     private SyncSchedule syncSchedule(long store, long now) {
-        RandomSource random = syncRandom;
-        if (random == null) {
+        if (!syncing) {
             return SyncSchedule.NONE;
         }
         return syncInterval == 0
                 ? SyncSchedule.ALWAYS
-                : SyncSchedule.every(syncInterval, now, random.unit(RandomStream.TICKER, index, store, now));
-    }
-
-    /**
-     * Applies a power loss to the disk. The process must have ended.
-     *
-     * @return the names of the groups that lost data
-     */
-    List<String> powerOff(long now, UnsyncedWritePolicy mode, RandomSource random) {
-        List<String> affectedGroups = new ArrayList<>(disk.powerOff(
-                mode, syncInterval == 0, number -> random.bits(RandomStream.DISK, index, -1 - number, now)));
-        for (StoredGroup stored : storedGroups()) {
-            long draw = random.bits(RandomStream.DISK, index, stored.storage().number(), now);
-            boolean lostEntries = stored.storage().powerOff(now, mode, draw) > 0;
-            if (lostEntries && !affectedGroups.contains(stored.group())) {
-                affectedGroups.add(stored.group());
-            }
-        }
-        return affectedGroups;
+                : SyncSchedule.every(
+                        syncInterval, now, runtime.random().unit(RandomStream.TICKER, index(), store, now));
     }
 
     /** Returns the groups whose logs are stored in files. */
@@ -320,25 +276,10 @@ public final class SimServer {
                 .toList();
     }
 
-    /**
-     * Reads the files for a starting process.
-     *
-     * @param warnings receives log lines about corrupted files other than message files
-     */
-    void readFiles(LongSupplier clock, Consumer<String> warnings) {
-        profile = nextProfile;
-        for (String group : disk.recover(profile, clock, warnings)) {
-            RaftStorage storage = storage(group);
-            if (storage != null) {
-                storage.discard();
-            }
-        }
-    }
-
-    public void deleteStorage(String group) {
+    void deleteStorage(String group) {
         SimGroup found = runtime.findGroup(group);
         if (found != null) {
-            runtime.setStorage(found, index, null);
+            runtime.setStorage(found, index(), null);
         }
     }
 
@@ -347,7 +288,7 @@ public final class SimServer {
      *
      * @param memoryOnly return only groups whose log, or whose data if they have no log, is in memory
      */
-    public List<String> storedGroupNames(boolean memoryOnly) {
+    List<String> storedGroupNames(boolean memoryOnly) {
         List<String> names = new ArrayList<>();
         for (StoredGroup stored : storedGroups()) {
             if (!memoryOnly || !stored.storage().isFile()) {
@@ -360,32 +301,5 @@ public final class SimServer {
                     .forEach(names::add);
         }
         return names;
-    }
-
-    /** Deletes the store directory. */
-    public void wipe() {
-        disk.wipe();
-        runtime.allGroups().forEach(group -> runtime.setStorage(group, index, null));
-    }
-
-    /** Queues an event that arrived while the process is paused or overloaded. */
-    public void addToBacklog(Event event) {
-        backlog.add(event);
-    }
-
-    public boolean hasBacklog() {
-        return !backlog.isEmpty();
-    }
-
-    /** Removes and returns the oldest queued event, or null. */
-    public @Nullable Event pollBacklog() {
-        return backlog.poll();
-    }
-
-    /** Removes and returns all queued events, in order. */
-    public Deque<Event> drainBacklog() {
-        Deque<Event> waiting = new ArrayDeque<>(backlog);
-        backlog.clear();
-        return waiting;
     }
 }

@@ -121,6 +121,11 @@ public final class Latency {
         return isFixed;
     }
 
+    /** Returns the median in µs. */
+    public long median() {
+        return at(SIZE / 2);
+    }
+
     /** Returns the smallest possible sample in µs. */
     public long min() {
         return at(0);

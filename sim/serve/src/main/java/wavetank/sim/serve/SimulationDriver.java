@@ -63,7 +63,7 @@ final class SimulationDriver implements ClientConnection.Owner {
         this.infoMessages = new InfoMessages(cluster, ports);
         this.control = control;
         this.network = network;
-        cluster.servers().forEach(server -> listeners.add(new ListenerState(server.startCount())));
+        cluster.servers().forEach(server -> listeners.add(new ListenerState(server.incarnation())));
         cluster.loop().at(now() + POLL_INTERVAL, this::poll);
     }
 
@@ -211,13 +211,13 @@ final class SimulationDriver implements ClientConnection.Owner {
     private void syncServerState(SimServer server) {
         int index = server.index();
         if (index == listeners.size()) {
-            listeners.add(new ListenerState(server.startCount()));
+            listeners.add(new ListenerState(server.incarnation()));
             network.addServer(index);
         }
         ListenerState listener = listeners.get(index);
         boolean accepting = server.state() == ServerState.UP || server.isPaused();
-        if (!server.isRunning() || server.startCount() != listener.incarnation) {
-            listener.incarnation = server.startCount();
+        if (!server.isRunning() || server.incarnation() != listener.incarnation) {
+            listener.incarnation = server.incarnation();
             closeConnectionsOf(server);
         }
         if (listener.accepting != accepting) {

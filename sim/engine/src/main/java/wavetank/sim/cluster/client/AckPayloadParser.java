@@ -10,6 +10,9 @@ import wavetank.sim.json.RequestReader;
 
 /** Parser for the payloads that clients send to ack subjects (NATS {@code processAck}). */
 final class AckPayloadParser {
+    /** A {@code +NXT} ack carries the same body as a pull request on this subject. */
+    private static final String NEXT_SUBJECT = "$JS.API.CONSUMER.MSG.NEXT.";
+
     private static final String NEXT_PREFIX = "+NXT";
     private static final String NAK_PREFIX = "-NAK";
     private static final String TERM_PREFIX = "+TERM";
@@ -22,8 +25,7 @@ final class AckPayloadParser {
         Acknowledgment ack = Acknowledgment.of(kind, streamSeq, consumerSeq, deliveries);
         return switch (kind) {
             case NEXT -> {
-                ApiRequest request =
-                        RequestReader.read(AssetRequestRouter.NEXT, Payload.of(text.substring(NEXT_PREFIX.length())));
+                ApiRequest request = RequestReader.read(NEXT_SUBJECT, Payload.of(text.substring(NEXT_PREFIX.length())));
                 yield request instanceof ApiRequest.Next next ? ack.withNext(next) : ack;
             }
             case NAK ->

@@ -6,10 +6,9 @@ import wavetank.core.api.common.DigitParser;
 import wavetank.core.api.common.Headers;
 import wavetank.core.api.common.Payload;
 import wavetank.core.consumer.Acknowledgment;
+import wavetank.core.kernel.RandomSource;
 import wavetank.core.kernel.RandomStream;
-import wavetank.core.server.env.ApiCall;
-import wavetank.sim.cluster.SimCluster;
-import wavetank.sim.cluster.SimServer;
+import wavetank.sim.cluster.host.Host;
 import wavetank.sim.cluster.transport.ServerTransport;
 
 /**
@@ -17,7 +16,7 @@ import wavetank.sim.cluster.transport.ServerTransport;
  * snapshot transfers.
  */
 final class AssetRequestRouter {
-    static final String NEXT = "$JS.API.CONSUMER.MSG.NEXT.";
+    private static final String NEXT = "$JS.API.CONSUMER.MSG.NEXT.";
     private static final String RESET = "$JS.API.CONSUMER.RESET.";
     private static final String DIRECT = "$JS.API.DIRECT.GET.";
     private static final String ACK = "$JS.ACK.";
@@ -27,13 +26,15 @@ final class AssetRequestRouter {
 
     private static final int ACK_TOKENS = 9;
 
-    private final SimCluster cluster;
-    private final SubjectRouter router;
+    private final ServerTransport servers;
+    private final RandomSource random;
+    private final ServiceRequestRouter services;
     private long choiceCount;
 
-    AssetRequestRouter(SimCluster cluster, SubjectRouter router) {
-        this.cluster = cluster;
-        this.router = router;
+    AssetRequestRouter(ServerTransport servers, ServiceRequestRouter services, RandomSource random) {
+        this.servers = servers;
+        this.services = services;
+        this.random = random;
     }
 
     static boolean handles(String subject) {
@@ -52,41 +53,39 @@ final class AssetRequestRouter {
      * rest of the API, although only the consumer leader handles it (NATS {@code processServiceImport} filters out the
      * other servers).
      */
-    boolean route(SimClient client, String subject, Headers headers, Payload payload, Inbox reply) {
+    boolean route(ClientMessage message) {
+        String subject = message.subject();
         if (subject.startsWith(NEXT) || subject.startsWith(RESET)) {
             String[] names = subject.substring(subject.startsWith(NEXT) ? NEXT.length() : RESET.length())
                     .split("\\.", 2);
-            boolean routed = routeToConsumer(
-                    client,
-                    names[0],
-                    names.length > 1 ? names[1] : "",
-                    router.newApiCall(client, subject, headers, payload, reply));
+            boolean routed = routeToConsumer(message, names[0], names.length > 1 ? names[1] : "");
             return routed || subject.startsWith(RESET);
         } else if (subject.startsWith(DIRECT)) {
             String stream = subject.substring(DIRECT.length()).split("\\.", 2)[0];
-            return routeToReplica(client, stream, router.newApiCall(client, subject, headers, payload, reply));
+            return routeToReplica(message, stream);
         } else if (subject.startsWith(ACK)) {
-            return routeAck(client, subject.split("\\.", -1), payload, reply);
+            return routeAck(message);
         } else if (subject.startsWith(SNAPSHOT)) {
-            return routeSnapshotTransfer(client, subject, payload, reply);
+            return routeSnapshotTransfer(message);
         }
-        return routeFlowControlResponse(client.server(), client.account(), subject, headers);
+        return routeFlowControlResponse(message.server(), message.account(), subject, message.headers());
     }
 
     /**
      * Handles a stream's PubAck for a message that a consumer pushed to it. It counts as a flow control response but
      * never as a message ack.
      */
-    void onStreamResponse(int from, Inbox to) {
+    void onStreamResponse(int from, String account, Inbox to) {
         if (to.subject().startsWith(FLOW_CONTROL)) {
-            routeFlowControlResponse(from, router.accountOf(to), to.subject(), Headers.NONE);
+            routeFlowControlResponse(from, account, to.subject(), Headers.NONE);
         }
     }
 
-    private boolean routeToConsumer(SimClient client, String stream, String consumer, ApiCall call) {
-        SimServer leader = router.findReachable(client, s -> s.leadsConsumer(client.account(), stream, consumer));
+    private boolean routeToConsumer(ClientMessage message, String stream, String consumer) {
+        Host leader =
+                servers.findReachable(message.server(), s -> s.leadsConsumer(message.account(), stream, consumer));
         if (leader != null) {
-            router.sendRequest(leader, call);
+            services.sendTo(leader, message);
         }
         return leader != null;
     }
@@ -94,51 +93,53 @@ final class AssetRequestRouter {
     /**
      * Routes to the client's own server if that has a replica, otherwise to a random replica (a queue group in NATS).
      */
-    private boolean routeToReplica(SimClient client, String stream, ApiCall call) {
-        List<SimServer> replicas =
-                router.allReachable(client.server(), s -> s.servesDirectGets(client.account(), stream));
+    private boolean routeToReplica(ClientMessage message, String stream) {
+        List<Host> replicas =
+                servers.allReachable(message.server(), s -> s.servesDirectGets(message.account(), stream));
         if (replicas.isEmpty()) {
             return false;
         }
-        SimServer local = cluster.servers().get(client.server());
+        Host local = message.sender().host();
         int randomIndex = replicas.size() == 1
                 ? 0
-                : (int) cluster.random().below(replicas.size(), RandomStream.QUEUE, client.server(), choiceCount++, 1);
-        SimServer chosen = replicas.contains(local) ? local : replicas.get(randomIndex);
-        router.sendRequest(chosen, call);
+                : (int) random.below(replicas.size(), RandomStream.QUEUE, message.server(), choiceCount++, 1);
+        Host chosen = replicas.contains(local) ? local : replicas.get(randomIndex);
+        services.sendTo(chosen, message);
         return true;
     }
 
     /** Routes {@code $JS.ACK.<stream>.<consumer>.<delivered>.<stream seq>.<consumer seq>.<time>.<pending>}. */
-    private boolean routeAck(SimClient client, String[] tokens, Payload payload, Inbox reply) {
+    private boolean routeAck(ClientMessage message) {
+        String[] tokens = message.subject().split("\\.", -1);
         if (tokens.length != ACK_TOKENS) {
             return false;
         }
-        SimServer leader = router.findReachable(client, s -> s.acceptsAcks(client.account(), tokens[2], tokens[3]));
+        Host leader =
+                servers.findReachable(message.server(), s -> s.acceptsAcks(message.account(), tokens[2], tokens[3]));
         if (leader == null) {
             return false;
         }
         Acknowledgment ack = AckPayloadParser.parse(
-                payload.text(), parseNumber(tokens[5]), parseNumber(tokens[6]), (int) parseNumber(tokens[4]));
-        cluster.serverTransport()
-                .sendToServer(
-                        client.server(),
-                        leader.index(),
-                        s -> s.onAck(client.account(), tokens[2], tokens[3], ack, reply));
+                message.payload().text(), parseNumber(tokens[5]), parseNumber(tokens[6]), (int) parseNumber(tokens[4]));
+        servers.sendToServer(
+                message.server(),
+                leader.index(),
+                s -> s.onAck(message.account(), tokens[2], tokens[3], ack, message.reply()));
         return true;
     }
 
     /** Routes a snapshot chunk or its acknowledgment. */
-    private boolean routeSnapshotTransfer(SimClient client, String subject, Payload payload, Inbox reply) {
-        String account = client.account();
-        SimServer receiver = router.findReachable(client, s -> s.hasTransferInterest(account, subject));
+    private boolean routeSnapshotTransfer(ClientMessage message) {
+        String subject = message.subject();
+        Payload payload = message.payload();
+        String account = message.account();
+        Host receiver = servers.findReachable(message.server(), s -> s.hasTransferInterest(account, subject));
         if (receiver != null) {
-            cluster.serverTransport()
-                    .sendToServer(
-                            client.server(),
-                            receiver.index(),
-                            payload.size() + ServerTransport.SMALL_MESSAGE_BYTES,
-                            s -> s.onTransfer(account, subject, payload, reply));
+            servers.sendToServer(
+                    message.server(),
+                    receiver.index(),
+                    payload.size() + ServerTransport.SMALL_MESSAGE_BYTES,
+                    s -> s.onTransfer(account, subject, payload, message.reply()));
         }
         return receiver != null;
     }
@@ -151,15 +152,12 @@ final class AssetRequestRouter {
     /** Routes {@code $JS.FC.<stream>.<consumer>.<id>}. */
     private boolean routeFlowControlResponse(int from, String account, String subject, Headers headers) {
         String[] tokens = subject.split("\\.", -1);
-        SimServer leader = tokens.length < 4
+        Host leader = tokens.length < 4
                 ? null
-                : router.findReachable(from, s -> s.leadsConsumer(account, tokens[2], tokens[3]));
+                : servers.findReachable(from, s -> s.leadsConsumer(account, tokens[2], tokens[3]));
         if (leader != null) {
-            cluster.serverTransport()
-                    .sendToServer(
-                            from,
-                            leader.index(),
-                            s -> s.onFlowControl(account, tokens[2], tokens[3], subject, headers));
+            servers.sendToServer(
+                    from, leader.index(), s -> s.onFlowControl(account, tokens[2], tokens[3], subject, headers));
         }
         return leader != null;
     }

@@ -4,7 +4,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import wavetank.sim.cluster.SimCluster;
+import wavetank.sim.loop.EventLoop;
 import wavetank.sim.net.Impairment;
 
 /**
@@ -18,7 +18,7 @@ public final class ClientLinks {
         final Deque<Runnable> waiting = new ArrayDeque<>();
     }
 
-    private final SimCluster cluster;
+    private final EventLoop loop;
     private Impairment impairment = Impairment.NONE;
 
     /** Indexed by server. */
@@ -26,8 +26,8 @@ public final class ClientLinks {
 
     private final List<Direction> outbound = new ArrayList<>();
 
-    public ClientLinks(SimCluster cluster) {
-        this.cluster = cluster;
+    public ClientLinks(EventLoop loop) {
+        this.loop = loop;
     }
 
     private static Direction direction(List<Direction> directions, int server) {
@@ -78,7 +78,7 @@ public final class ClientLinks {
         Direction direction = direction(toServer ? inbound : outbound, server);
         direction.cuts--;
         while (direction.cuts == 0 && !direction.waiting.isEmpty()) {
-            cluster.loop().at(cluster.now(), direction.waiting.remove());
+            loop.at(loop.now(), direction.waiting.remove());
         }
     }
 

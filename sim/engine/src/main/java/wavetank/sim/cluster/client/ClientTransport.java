@@ -1,98 +1,151 @@
 package wavetank.sim.cluster.client;
 
-import static wavetank.core.kernel.Micros.NANOS_PER_MICRO;
-
-import wavetank.core.api.ApiResponse;
 import wavetank.core.api.Inbox;
 import wavetank.core.api.common.Headers;
 import wavetank.core.api.common.Payload;
-import wavetank.core.api.consumer.Delivery;
+import wavetank.core.kernel.Micros;
+import wavetank.core.kernel.RandomSource;
 import wavetank.core.kernel.RandomStream;
-import wavetank.sim.cluster.ClusterObserver;
-import wavetank.sim.cluster.SimCluster;
-import wavetank.sim.cluster.SimServer;
+import wavetank.sim.cluster.host.Host;
+import wavetank.sim.cluster.raft.MultiRaftRuntime;
+import wavetank.sim.cluster.raft.OverloadModel;
+import wavetank.sim.loop.EventLoop;
+import wavetank.sim.net.Latency;
+import wavetank.sim.wire.HeaderBlock;
 
-/** Carries messages between clients and their servers, applying latency and link faults. */
+/**
+ * Carries messages between clients and their servers, and hands every client message to the {@link SubjectRouter}.
+ *
+ * <p>It applies latency and link faults to simulated clients. Messages of protocol clients have already crossed a
+ * socket, so they are routed immediately.
+ */
 public final class ClientTransport {
-    private final SimCluster cluster;
+    /** Distinguishes the latency draws of client links from those of server links. */
+    private static final int CLIENT_DRAWS = Host.NO_GROUP - 1;
+
+    private final EventLoop loop;
+    private final RandomSource random;
+    private final OverloadModel overload;
+    private final Latency latency;
+    private final ClientLinks links;
+    private final ClientRegistry clients;
     private final SubjectRouter router;
 
-    public ClientTransport(SimCluster cluster, SubjectRouter router) {
-        this.cluster = cluster;
+    public ClientTransport(
+            MultiRaftRuntime runtime,
+            Latency latency,
+            ClientLinks links,
+            ClientRegistry clients,
+            SubjectRouter router) {
+        this.loop = runtime.loop();
+        this.random = runtime.random();
+        this.overload = runtime.overload();
+        this.latency = latency;
+        this.links = links;
+        this.clients = clients;
         this.router = router;
     }
 
-    /** Sends a message from a client to its server. */
-    void sendToServer(SimClient client, String subject, Headers headers, Payload payload, Inbox reply) {
-        observer().onClientSend(cluster.now(), client.user(), subject);
-        notifyRequestSent(client, subject, headers, payload, reply);
-        SimServer server = cluster.servers().get(client.server());
-        Runnable route =
-                () -> cluster.whenAwake(server, () -> router.onClientMessage(client, subject, headers, payload, reply));
-        int incarnation = server.startCount();
+    long now() {
+        return loop.now();
+    }
+
+    ClientObserver observer() {
+        return router.observer();
+    }
+
+    InterestTable interestTable(SimClient client) {
+        return router.interestTable(client.server());
+    }
+
+    // ---- connections
+
+    /**
+     * Connects a client to a server.
+     *
+     * @param id an id from {@link ClientRegistry#nextId}
+     */
+    public SimClient connect(long id, Host server, String account, String user, ClientLibrary library) {
+        SimClient client = new SimClient(id, this, random, server, account, user, library);
+        clients.add(client);
+        return client;
+    }
+
+    void close(SimClient client, String reason) {
+        clients.remove(client, reason);
+    }
+
+    /** Returns the round-trip time that servers report for the client; constant for the life of the connection. */
+    long roundTripNanos(SimClient client) {
+        long bits = random.bits(RandomStream.CLIENT, client.id(), client.connectedAt(), 0);
+        return 2 * latency.sample(bits) * Micros.NANOS_PER_MICRO;
+    }
+
+    // ---- to the server
+
+    /** Sends a simulated client's message to its server. A restart of the server in the meantime loses it. */
+    void sendToServer(ClientMessage message) {
+        observeSend(message);
+        SimClient client = message.sender();
+        Host server = client.host();
+        int incarnation = server.incarnation();
         Runnable arrival = () -> {
-            if (server.startCount() == incarnation) { // A connection does not survive a restart of its server.
-                cluster.overload().runOrQueue(server, route);
+            if (server.incarnation() == incarnation) {
+                overload.runOrQueue(server, () -> server.runInProcess(() -> onArrival(message)));
             }
         };
-        int bytes = subject.length() + headers.size() + payload.size();
-        cluster.loop().at(arrivalTime(client, true, bytes), () -> cluster.clientLinks()
-                .toServer(client.server(), arrival));
+        int bytes = message.subject().length()
+                + message.headers().size()
+                + message.payload().size();
+        loop.at(arrivalTime(client, true, bytes), () -> links.toServer(server.index(), arrival));
     }
 
-    /** Notifies the observer that a client has sent a message. */
-    void notifyRequestSent(SimClient client, String subject, Headers headers, Payload payload, Inbox reply) {
-        observer().onRequest(cluster.now(), client, reply.request(), subject, headers, payload);
+    private void onArrival(ClientMessage message) {
+        SimClient client = message.sender();
+        client.countInbound(message.headers().size() + message.payload().size());
+        if (!router.route(message) && !message.reply().isNone()) {
+            sendToClient(
+                    client, 0, 0, () -> client.onNoResponders(message.reply().request()));
+        }
     }
 
-    /** Sends a response from the client's server to the client. */
-    void sendToClient(SimClient client, long request, int from, ApiResponse response, Payload payload) {
-        sendToClient(client, 0, payload.size(), () -> {
-            observer().onResponse(cluster.now(), client, request, from, response);
-            client.onResponse(request, Headers.NONE, payload);
-        });
+    /** Routes a message that the server has read from a protocol client, and returns whether it has interest. */
+    boolean onProtocolMessage(SimClient client, RoutedMessage encoded) {
+        Inbox reply = encoded.reply().isEmpty()
+                ? Inbox.NONE
+                : router.subjectInbox(client.server(), client.account(), encoded.reply());
+        Headers headers = HeaderBlock.parse(encoded.headerBlock());
+        ClientMessage message =
+                new ClientMessage(client, encoded.subject(), headers, Payload.of(encoded.body()), reply, encoded);
+        observeSend(message);
+        return router.route(message);
     }
 
-    /** Sends a consumer delivery or a direct get result from the client's server to the client. */
-    void sendToClient(SimClient client, long request, int from, Delivery message) {
-        sendToClient(client, 0, message.size(), () -> {
-            observer().onDeliveryReceived(cluster.now(), client, request, from, message);
-            client.onDelivery(request, message);
-        });
+    private void observeSend(ClientMessage message) {
+        SimClient client = message.sender();
+        observer().onClientSend(now(), client.user(), message.subject());
+        observer()
+                .onRequest(
+                        now(),
+                        client,
+                        message.reply().request(),
+                        message.subject(),
+                        message.headers(),
+                        message.payload());
     }
 
-    void sendToClient(SimClient client, Runnable arrival) {
-        sendToClient(client, 0, 0, arrival);
-    }
+    // ---- to the client
 
-    /** Schedules {@code arrival} no earlier than {@code earliest} and returns the arrival time. */
+    /** Runs {@code arrival} when a message reaches the client, no earlier than {@code earliest}, and returns that time. */
     long sendToClient(SimClient client, long earliest, int bytes, Runnable arrival) {
         long at = Math.max(earliest, arrivalTime(client, false, bytes));
-        cluster.loop().at(at, () -> cluster.clientLinks().fromServer(client.server(), arrival));
+        loop.at(at, () -> links.fromServer(client.server(), arrival));
         return at;
     }
 
     /** Returns the arrival time of a message of this size that is sent now. */
     private long arrivalTime(SimClient client, boolean toServer, int bytes) {
-        long now = cluster.now();
-        long bits = cluster.random().bits(RandomStream.LATENCY, SimCluster.NO_GROUP - 1, client.id(), now);
-        long latency = cluster.spec().network().client().sample(bits);
-        return client.channel(toServer)
-                .arrivalTime(now, latency, bytes, cluster.clientLinks().impairment());
-    }
-
-    /** Returns the round-trip time that servers report for the client; constant for the life of the connection. */
-    long roundTripNanos(SimClient client) {
-        long bits = cluster.random().bits(RandomStream.CLIENT, client.id(), client.connectedAt(), 0);
-        return 2 * cluster.spec().network().client().sample(bits) * NANOS_PER_MICRO;
-    }
-
-    /** Returns the median one-way latency in µs. */
-    public long medianLatency() {
-        return cluster.spec().network().client().sample(SimCluster.MEDIAN_BITS);
-    }
-
-    private ClusterObserver observer() {
-        return cluster.runtime().observer();
+        long delay = latency.sample(random.bits(RandomStream.LATENCY, CLIENT_DRAWS, client.id(), now()));
+        return client.channel(toServer).arrivalTime(now(), delay, bytes, links.impairment());
     }
 }

@@ -9,9 +9,10 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import wavetank.core.api.Outbox;
 import wavetank.core.api.subject.SubjectTree;
+import wavetank.core.kernel.RandomSource;
 import wavetank.core.kernel.RandomStream;
-import wavetank.sim.cluster.SimCluster;
-import wavetank.sim.cluster.SimServer;
+import wavetank.sim.cluster.host.Host;
+import wavetank.sim.cluster.transport.ServerTransport;
 
 /**
  * One server's subscription interest: the subscriptions of its own clients and the interest announced by other servers
@@ -43,7 +44,11 @@ public final class InterestTable {
         }
     }
 
-    private final SimCluster cluster;
+    /** The tables of all servers, by index. */
+    private final List<InterestTable> tables;
+
+    private final ServerTransport servers;
+    private final RandomSource random;
     private final int self;
     private final SortedMap<String, SubjectTree<Subscriber>> accounts = new TreeMap<>();
 
@@ -58,8 +63,10 @@ public final class InterestTable {
 
     private long choiceCount;
 
-    public InterestTable(SimCluster cluster, int self) {
-        this.cluster = cluster;
+    InterestTable(int self, List<InterestTable> tables, ServerTransport servers, RandomSource random) {
+        this.tables = tables;
+        this.servers = servers;
+        this.random = random;
         this.self = self;
     }
 
@@ -99,7 +106,7 @@ public final class InterestTable {
     }
 
     private void propagate(Interest interest, boolean subscribed) {
-        for (SimServer other : cluster.servers()) {
+        for (Host other : servers.hosts()) {
             if (other.index() != self) {
                 propagate(other.index(), interest, subscribed);
             }
@@ -107,12 +114,8 @@ public final class InterestTable {
     }
 
     private void propagate(int other, Interest interest, boolean subscribed) {
-        int connection = cluster.connection(self, other);
-        cluster.serverTransport()
-                .sendInterestUpdate(
-                        self,
-                        other,
-                        table -> table.onRemoteInterest(new RemoteInterest(self, connection, interest), subscribed));
+        RemoteInterest remote = new RemoteInterest(self, servers.connection(self, other), interest);
+        servers.sendInterestUpdate(self, other, () -> tables.get(other).onRemoteInterest(remote, subscribed));
     }
 
     // ---- remote interest
@@ -153,11 +156,11 @@ public final class InterestTable {
     }
 
     /** Notifies the watchers of this interest that it may have changed. */
-    public void notifyWatchers(Outbox.Interest interest) {
+    void notifyWatchers(Outbox.Interest interest) {
         watchers.getOrDefault(interest, List.of()).forEach(Runnable::run);
     }
 
-    public boolean isWatched(Outbox.Interest interest) {
+    boolean isWatched(Outbox.Interest interest) {
         return watchers.containsKey(interest);
     }
 
@@ -166,6 +169,7 @@ public final class InterestTable {
         watchers.values().forEach(callbacks -> callbacks.forEach(Runnable::run));
     }
 
+    /** Runs the callback whenever this exact interest may have appeared or disappeared. */
     public void watch(Outbox.Interest interest, Runnable callback) {
         watchers.computeIfAbsent(interest, key -> new ArrayList<>()).add(callback);
     }
@@ -178,7 +182,7 @@ public final class InterestTable {
     }
 
     /** Returns whether a subscription has exactly this subject and queue group (NATS {@code registerNotification}). */
-    public boolean hasExactInterest(Outbox.Interest interest) {
+    boolean hasExactInterest(Outbox.Interest interest) {
         boolean[] found = {false};
         tree(interest.account())
                 .match(
@@ -190,7 +194,7 @@ public final class InterestTable {
     }
 
     /** Discards all state after the process has ended. */
-    public void clear() {
+    void clear() {
         watchers.clear();
         accounts.clear();
         localCounts.clear();
@@ -200,8 +204,16 @@ public final class InterestTable {
 
     // ---- routing
 
+    /** Returns whether no client on any server is known to subscribe to anything. */
+    boolean isEmpty() {
+        return locals.isEmpty() && remotes.isEmpty();
+    }
+
     /** Returns whether a message on the subject would reach a subscriber. */
-    public boolean hasInterest(String account, String subject) {
+    boolean hasInterest(String account, String subject) {
+        if (isEmpty()) {
+            return false;
+        }
         boolean[] found = {false};
         tree(account).match(subject, subscriber -> found[0] |= isReachable(subscriber));
         return found[0];
@@ -209,7 +221,7 @@ public final class InterestTable {
 
     private boolean isReachable(Subscriber subscriber) {
         RemoteInterest remote = subscriber.remote();
-        return remote == null || cluster.isConnectionOpen(self, remote.server(), remote.connection());
+        return remote == null || servers.isConnectionOpen(self, remote.server(), remote.connection());
     }
 
     /**
@@ -218,8 +230,8 @@ public final class InterestTable {
      * @param from the sending client, or null if the server itself publishes
      * @return whether the message has a recipient
      */
-    public boolean publish(@Nullable ProtocolClient from, String account, RoutedMessage message) {
-        if (cluster.crashPoints().isCrashing(self)) {
+    boolean publish(@Nullable SimClient from, String account, RoutedMessage message) {
+        if (servers.isCrashing(self)) {
             return true;
         }
         RemoteTargets targets = new RemoteTargets();
@@ -230,15 +242,14 @@ public final class InterestTable {
         for (long remaining = targets.servers; remaining != 0; remaining &= remaining - 1) {
             int server = Long.numberOfTrailingZeros(remaining);
             List<String> queues = targets.queues.getOrDefault(server, List.of());
-            cluster.serverTransport()
-                    .sendToInterestTable(
-                            self, server, message.size(), table -> table.onRoutedMessage(account, message, queues));
+            servers.send(
+                    self, server, message.size(), () -> tables.get(server).onRoutedMessage(account, message, queues));
         }
         return found;
     }
 
     /** Returns all matching plain subscribers and one member of each matching queue group. */
-    private List<Subscriber> selectSubscribers(@Nullable ProtocolClient from, String account, String subject) {
+    private List<Subscriber> selectSubscribers(@Nullable SimClient from, String account, String subject) {
         Matches matches = new Matches();
         tree(account).match(subject, subscriber -> {
             if (isReachable(subscriber)) {
@@ -263,7 +274,7 @@ public final class InterestTable {
     record Recipients(List<ClientSubscription> local, SortedMap<Integer, List<String>> remote) {}
 
     /** Returns the recipients that {@link #publish} would select. */
-    Recipients recipients(@Nullable ProtocolClient from, String account, String subject) {
+    Recipients recipients(@Nullable SimClient from, String account, String subject) {
         Recipients recipients = new Recipients(new ArrayList<>(), new TreeMap<>());
         for (Subscriber subscriber : selectSubscribers(from, account, subject)) {
             ClientSubscription local = subscriber.local();
@@ -324,7 +335,7 @@ public final class InterestTable {
      * echo disabled.
      */
     private static boolean deliverOrCollect(
-            Subscriber subscriber, @Nullable ProtocolClient from, RoutedMessage message, RemoteTargets targets) {
+            Subscriber subscriber, @Nullable SimClient from, RoutedMessage message, RemoteTargets targets) {
         ClientSubscription local = subscriber.local();
         RemoteInterest remote = subscriber.remote();
         if (remote != null) {
@@ -338,18 +349,17 @@ public final class InterestTable {
         return true;
     }
 
-    static boolean isSuppressedEcho(ClientSubscription local, @Nullable ProtocolClient from) {
-        return local.client() == from && !from.isEchoEnabled();
+    static boolean isSuppressedEcho(ClientSubscription local, @Nullable SimClient from) {
+        return local.client().identity() == from && !local.client().isEchoEnabled();
     }
 
     /**
      * Picks the first member in this cluster, starting at a random position; otherwise the first member in another
      * cluster (NATS {@code processMsgResults}).
      */
-    private @Nullable Subscriber pickQueueMember(List<Subscriber> group, @Nullable ProtocolClient from) {
-        int start = group.size() == 1
-                ? 0
-                : (int) cluster.random().below(group.size(), RandomStream.QUEUE, self, choiceCount++, 0);
+    private @Nullable Subscriber pickQueueMember(List<Subscriber> group, @Nullable SimClient from) {
+        int start =
+                group.size() == 1 ? 0 : (int) random.below(group.size(), RandomStream.QUEUE, self, choiceCount++, 0);
         Subscriber otherClusterMember = null;
         for (int i = 0; i < group.size(); i++) {
             Subscriber member = group.get((start + i) % group.size());
@@ -366,10 +376,7 @@ public final class InterestTable {
     }
 
     private boolean isInSameCluster(RemoteInterest remote) {
-        return cluster.servers()
-                .get(remote.server())
-                .cluster()
-                .equals(cluster.servers().get(self).cluster());
+        return servers.host(remote.server()).cluster().equals(servers.host(self).cluster());
     }
 
     /** Delivers a message received from another server. */

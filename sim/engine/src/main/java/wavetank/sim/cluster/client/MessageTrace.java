@@ -3,11 +3,14 @@ package wavetank.sim.cluster.client;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import wavetank.core.api.common.Headers;
 import wavetank.core.server.JetStreamServer;
+import wavetank.core.server.env.AccountConfig;
 import wavetank.core.stream.PublishTrace;
-import wavetank.sim.cluster.SimCluster;
-import wavetank.sim.cluster.SimServer;
+import wavetank.sim.cluster.host.Host;
+import wavetank.sim.cluster.transport.ServerTransport;
 import wavetank.sim.json.MessageTraceEvent;
+import wavetank.sim.loop.EventLoop;
 
 /**
  * One server's trace of a message. The trace event is published once the message has been routed and any local stream
@@ -21,8 +24,10 @@ final class MessageTrace implements PublishTrace {
 
     private static final String NO_ECHO = "Not delivered because of no echo";
 
-    private final SimCluster cluster;
-    private final SimServer server;
+    private final EventLoop loop;
+    private final ServerTransport servers;
+    private final SubjectRouter router;
+    private final Host server;
     private final TracedMessage traced;
     private final String hop;
     private final List<MessageTraceEvent.Step> steps = new ArrayList<>();
@@ -32,36 +37,45 @@ final class MessageTrace implements PublishTrace {
     private int pendingSteps = 1;
 
     private MessageTrace(
-            SimCluster cluster, int server, TracedMessage traced, MessageTraceEvent.Peer from, String hop) {
-        this.cluster = cluster;
-        this.server = cluster.servers().get(server);
+            EventLoop loop,
+            ServerTransport servers,
+            SubjectRouter router,
+            int server,
+            TracedMessage traced,
+            MessageTraceEvent.Peer from,
+            String hop) {
+        this.loop = loop;
+        this.servers = servers;
+        this.router = router;
+        this.server = servers.host(server);
         this.traced = traced;
         this.hop = hop;
         steps.add(new MessageTraceEvent.Ingress(now(), from, traced.account(), traced.subject()));
     }
 
     /** Starts the trace at the publisher's server. */
-    static MessageTrace fromClient(SimCluster cluster, SimClient client, TracedMessage traced) {
-        return new MessageTrace(cluster, client.server(), traced, peer(client), "");
+    static MessageTrace fromClient(
+            EventLoop loop, ServerTransport servers, SubjectRouter router, SimClient client, TracedMessage traced) {
+        return new MessageTrace(loop, servers, router, client.server(), traced, peer(client), "");
     }
 
-    static MessageTrace fromServer(SimCluster cluster, int from, int server, TracedMessage traced) {
-        return new MessageTrace(cluster, server, traced, peer(cluster, server, from), traced.hop());
+    static MessageTrace fromServer(
+            EventLoop loop, ServerTransport servers, SubjectRouter router, int from, int server, TracedMessage traced) {
+        return new MessageTrace(loop, servers, router, server, traced, peer(servers, server, from), traced.hop());
     }
 
     private static MessageTraceEvent.Peer peer(SimClient client) {
         return new MessageTraceEvent.Peer(CLIENT, client.id(), client.library().name());
     }
 
-    private static MessageTraceEvent.Peer peer(SimCluster cluster, int server, int other) {
-        SimServer otherServer = cluster.servers().get(other);
-        boolean sameCluster =
-                otherServer.cluster().equals(cluster.servers().get(server).cluster());
+    private static MessageTraceEvent.Peer peer(ServerTransport servers, int server, int other) {
+        Host otherServer = servers.host(other);
+        boolean sameCluster = otherServer.cluster().equals(servers.host(server).cluster());
         return new MessageTraceEvent.Peer(sameCluster ? ROUTE : GATEWAY, other + 1, otherServer.name());
     }
 
     private Instant now() {
-        return server.clock().at(cluster.now());
+        return server.clock().at(loop.now());
     }
 
     TracedMessage message() {
@@ -91,12 +105,12 @@ final class MessageTrace implements PublishTrace {
     /** Records a hop and returns the message as the other server receives it. */
     TracedMessage recordServerEgress(int other) {
         String next = (hop.isEmpty() ? "" : hop + ".") + ++hops;
-        steps.add(new MessageTraceEvent.Egress(now(), peer(cluster, server.index(), other), next, "", "", ""));
+        steps.add(new MessageTraceEvent.Egress(now(), peer(servers, server.index(), other), next, "", "", ""));
         return traced.withHop(next);
     }
 
     void recordServiceImport(String service) {
-        steps.add(new MessageTraceEvent.Import(now(), SubjectRouter.SYSTEM_ACCOUNT, traced.subject(), service));
+        steps.add(new MessageTraceEvent.Import(now(), AccountConfig.SYSTEM_ACCOUNT, traced.subject(), service));
     }
 
     void awaitStream() {
@@ -116,7 +130,7 @@ final class MessageTrace implements PublishTrace {
             int size = message.headerBlock().length + message.body().length;
             MessageTraceEvent report =
                     new MessageTraceEvent(process.nextServerInfo(), traced.headers(), size, hops, steps);
-            cluster.publish(server.index(), traced.account(), traced.destination(), report.toPayload());
+            router.publish(server.index(), traced.account(), traced.destination(), Headers.NONE, report.toPayload());
         }
     }
 }

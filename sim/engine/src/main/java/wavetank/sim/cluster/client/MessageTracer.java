@@ -5,11 +5,10 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import wavetank.core.api.common.Payload;
 import wavetank.core.server.JetStreamServer;
 import wavetank.core.stream.PublishRequest;
-import wavetank.sim.cluster.SimCluster;
-import wavetank.sim.cluster.SimServer;
+import wavetank.sim.cluster.transport.ServerTransport;
+import wavetank.sim.loop.EventLoop;
 
 /**
  * Routes traced messages. Every server on the path reports the message's ingress and egress (NATS {@code msgtrace.go}).
@@ -18,11 +17,13 @@ import wavetank.sim.cluster.SimServer;
  * through the single gateway connection.
  */
 final class MessageTracer {
-    private final SimCluster cluster;
+    private final EventLoop loop;
+    private final ServerTransport servers;
     private final SubjectRouter router;
 
-    MessageTracer(SimCluster cluster, SubjectRouter router) {
-        this.cluster = cluster;
+    MessageTracer(EventLoop loop, ServerTransport servers, SubjectRouter router) {
+        this.loop = loop;
+        this.servers = servers;
         this.router = router;
     }
 
@@ -30,53 +31,45 @@ final class MessageTracer {
      * Routes a traced message that has reached the publisher's server. Returns false if the publisher should get a
      * no-responders status.
      */
-    boolean route(SimClient client, @Nullable ProtocolClient connection, TracedMessage traced) {
+    boolean route(ClientMessage message) {
+        SimClient client = message.sender();
+        TracedMessage traced =
+                new TracedMessage(message.account(), message.toRoutedMessage(), message.headers(), message.reply());
         if (!traced.isTraceable()) {
-            return traced.isTraceOnly() || routeUntraced(client, connection, traced.untraced());
+            return traced.isTraceOnly()
+                    || router.routeUntraced(traced.untraced().toClientMessage(client));
         }
-        MessageTrace trace = MessageTrace.fromClient(cluster, client, traced);
-        boolean routed = !SubjectRouter.hasEmptyToken(traced.subject()) && routeFromOrigin(client, connection, trace);
+        MessageTrace trace = MessageTrace.fromClient(loop, servers, router, client, traced);
+        boolean routed = !SubjectRouter.hasEmptyToken(traced.subject()) && routeFromOrigin(client, trace);
         trace.completeStep();
         return routed;
     }
 
-    /** Routes the message without tracing. */
-    private boolean routeUntraced(SimClient client, @Nullable ProtocolClient connection, TracedMessage untraced) {
-        boolean routed =
-                cluster.interestTable(client.server()).publish(connection, untraced.account(), untraced.message());
-        return routeToHandler(client, untraced) || routed;
-    }
-
-    private boolean routeToHandler(SimClient client, TracedMessage message) {
-        Payload payload = Payload.of(message.message().body());
-        return router.routeToHandler(client, message.subject(), message.headers(), payload, message.reply());
-    }
-
-    private boolean routeFromOrigin(SimClient client, @Nullable ProtocolClient connection, MessageTrace trace) {
+    private boolean routeFromOrigin(SimClient client, MessageTrace trace) {
         TracedMessage traced = trace.message();
         InterestTable.Recipients recipients =
-                cluster.interestTable(trace.server()).recipients(connection, traced.account(), traced.subject());
+                router.interestTable(trace.server()).recipients(client, traced.account(), traced.subject());
         SortedMap<Integer, List<String>> remote = recipients.remote();
-        for (SimServer server : router.allReachable(trace.server(), process -> hasStreamInterest(process, traced))) {
-            if (server.index() != trace.server()) {
-                remote.putIfAbsent(server.index(), List.of());
-            }
+        long leaders = streamLeaders(trace) & ~(1L << trace.server());
+        for (; leaders != 0; leaders &= leaders - 1) {
+            remote.putIfAbsent(Long.numberOfTrailingZeros(leaders), List.of());
         }
-        boolean routed = deliverToClients(trace, connection, recipients.local());
+        boolean routed = deliverToClients(trace, client, recipients.local());
         routed |= deliverToStream(trace);
         routed |= !remote.isEmpty();
         forward(trace, remote);
         return routeToService(trace, client) || routed;
     }
 
-    private static boolean hasStreamInterest(JetStreamServer process, TracedMessage traced) {
-        return process.hasInterest(traced.account(), traced.subject());
+    private long streamLeaders(MessageTrace trace) {
+        return router.streamLeaders(
+                trace.server(), trace.message().account(), trace.message().subject());
     }
 
     // ---- local delivery
 
     private static boolean deliverToClients(
-            MessageTrace trace, @Nullable ProtocolClient from, List<ClientSubscription> subscriptions) {
+            MessageTrace trace, @Nullable SimClient from, List<ClientSubscription> subscriptions) {
         boolean routed = false;
         for (ClientSubscription subscription : subscriptions) {
             boolean suppressedEcho = InterestTable.isSuppressedEcho(subscription, from);
@@ -92,17 +85,15 @@ final class MessageTracer {
     /** Passes the message to a local stream leader and returns whether there is one. */
     private boolean deliverToStream(MessageTrace trace) {
         TracedMessage traced = trace.message();
-        JetStreamServer process = cluster.servers().get(trace.server()).serverOrNull();
-        boolean hasStream = process != null && hasStreamInterest(process, traced);
+        boolean hasStream = (streamLeaders(trace) & 1L << trace.server()) != 0;
         if (hasStream) {
             trace.awaitStream();
             PublishRequest publish = traced.toPublish(trace);
-            cluster.serverTransport()
-                    .sendToServer(
-                            trace.server(),
-                            trace.server(),
-                            publish.size(),
-                            s -> s.onPublish(traced.account(), traced.subject(), publish));
+            servers.sendToServer(
+                    trace.server(),
+                    trace.server(),
+                    publish.size(),
+                    s -> s.onPublish(traced.account(), traced.subject(), publish));
         }
         return hasStream;
     }
@@ -115,7 +106,7 @@ final class MessageTracer {
      * @param targets the selected queue groups, by target server
      */
     private void forward(MessageTrace trace, SortedMap<Integer, List<String>> targets) {
-        JetStreamServer process = cluster.servers().get(trace.server()).serverOrNull();
+        JetStreamServer process = servers.host(trace.server()).serverOrNull();
         if (targets.isEmpty() || process == null) {
             return;
         }
@@ -149,7 +140,7 @@ final class MessageTracer {
     }
 
     private String clusterOf(int server) {
-        return cluster.servers().get(server).cluster();
+        return servers.host(server).cluster();
     }
 
     /**
@@ -166,17 +157,16 @@ final class MessageTracer {
             TracedMessage next,
             @Nullable List<String> queues,
             List<Integer> nextHops) {
-        cluster.serverTransport()
-                .sendToInterestTable(trace.server(), to, next.message().size(), table -> {
-                    MessageTrace remoteTrace = MessageTrace.fromServer(cluster, from, to, next);
-                    if (queues != null) {
-                        deliverToClients(
-                                remoteTrace, null, table.localRecipients(next.account(), next.subject(), queues));
-                        deliverToStream(remoteTrace);
-                    }
-                    nextHops.forEach(remoteTrace::recordServerEgress);
-                    remoteTrace.completeStep();
-                });
+        servers.send(trace.server(), to, next.message().size(), () -> {
+            InterestTable table = router.interestTable(to);
+            MessageTrace remoteTrace = MessageTrace.fromServer(loop, servers, router, from, to, next);
+            if (queues != null) {
+                deliverToClients(remoteTrace, null, table.localRecipients(next.account(), next.subject(), queues));
+                deliverToStream(remoteTrace);
+            }
+            nextHops.forEach(remoteTrace::recordServerEgress);
+            remoteTrace.completeStep();
+        });
     }
 
     // ---- services
@@ -187,13 +177,15 @@ final class MessageTracer {
      */
     private boolean routeToService(MessageTrace trace, SimClient client) {
         TracedMessage traced = trace.message();
-        if (SubjectRouter.isOrdinarySubject(traced.subject())) {
+        if (AssetRequestRouter.handles(traced.subject())) {
+            return router.routeToServers(traced.toClientMessage(client));
+        } else if (!ServiceRequestRouter.handles(traced.subject())) {
             return false;
         }
-        String service = SubjectRouter.importedSubject(client, traced.subject());
+        String service = ServiceRequestRouter.importedSubject(traced.account(), traced.subject());
         if (!service.isEmpty()) {
             trace.recordServiceImport(service);
         }
-        return (service.isEmpty() || !trace.isTraceOnly()) && routeToHandler(client, traced);
+        return (service.isEmpty() || !trace.isTraceOnly()) && router.routeToServers(traced.toClientMessage(client));
     }
 }

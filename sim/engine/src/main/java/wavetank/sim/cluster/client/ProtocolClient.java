@@ -6,7 +6,6 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import wavetank.core.api.subject.Subjects;
 import wavetank.core.server.env.ServerSockets;
-import wavetank.sim.cluster.SimCluster;
 
 /** Server-side state of a client that speaks the NATS protocol: it subscribes to subjects and publishes on them. */
 public final class ProtocolClient {
@@ -26,16 +25,16 @@ public final class ProtocolClient {
         void onNoResponders(ClientSubscription subscription, String reply, String subject);
     }
 
-    private final SimCluster cluster;
+    private final ClientTransport transport;
     private final SimClient identity;
     private final Receiver receiver;
     private final boolean echo;
     private final boolean wantsNoResponders;
     private final Map<String, ClientSubscription> subscriptions = new LinkedHashMap<>();
 
-    public ProtocolClient(
-            SimCluster cluster, SimClient identity, Receiver receiver, boolean echo, boolean wantsNoResponders) {
-        this.cluster = cluster;
+    ProtocolClient(
+            ClientTransport transport, SimClient identity, Receiver receiver, boolean echo, boolean wantsNoResponders) {
+        this.transport = transport;
         this.identity = identity;
         this.receiver = receiver;
         this.echo = echo;
@@ -83,9 +82,15 @@ public final class ProtocolClient {
         identity.countInbound(bytes);
     }
 
-    public void publish(String subject, String reply, byte[] block, byte[] body) {
-        RoutedMessage message = RoutedMessage.of(subject, reply, block, body);
-        if (!cluster.onSocketMessage(this, message) && wantsNoResponders && !reply.isEmpty()) {
+    /**
+     * Publishes a message that has reached the client's server.
+     *
+     * @param reply the reply subject, or an empty string
+     * @param headerBlock the encoded headers; empty if there are none
+     */
+    public void publish(String subject, String reply, byte[] headerBlock, byte[] body) {
+        RoutedMessage message = RoutedMessage.of(subject, reply, headerBlock, body);
+        if (!transport.onProtocolMessage(identity, message) && wantsNoResponders && !reply.isEmpty()) {
             ClientSubscription replySubscription = findReplySubscription(reply);
             if (replySubscription != null) {
                 receiver.onNoResponders(replySubscription, reply, subject);
@@ -138,6 +143,6 @@ public final class ProtocolClient {
     }
 
     private InterestTable interestTable() {
-        return cluster.interestTable(identity.server());
+        return transport.interestTable(identity);
     }
 }

@@ -4,6 +4,7 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import wavetank.core.api.AuditedRequest;
 import wavetank.core.api.Inbox;
+import wavetank.core.server.env.AccountConfig;
 
 /**
  * Response mappings of the JetStream API service import.
@@ -25,7 +26,7 @@ final class ResponseMappings {
 
     private static boolean isImported(Inbox inbox) {
         AuditedRequest call = inbox.audit();
-        return call != null && !call.client().account().equals(SubjectRouter.SYSTEM_ACCOUNT);
+        return call != null && !call.client().account().equals(AccountConfig.SYSTEM_ACCOUNT);
     }
 
     /** Adds the mapping for a request. */

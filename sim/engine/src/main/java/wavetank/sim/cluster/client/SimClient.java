@@ -5,14 +5,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import wavetank.core.api.ApiResponse;
 import wavetank.core.api.Inbox;
 import wavetank.core.api.common.Headers;
 import wavetank.core.api.common.Payload;
 import wavetank.core.api.consumer.Delivery;
 import wavetank.core.api.monitor.DataStats;
 import wavetank.core.kernel.NameHash;
+import wavetank.core.kernel.RandomSource;
 import wavetank.core.server.env.ServerSockets;
-import wavetank.sim.cluster.SimCluster;
+import wavetank.sim.cluster.host.Host;
+import wavetank.sim.wire.HeaderBlock;
 
 /** A simulated client connection to one server, authenticated as one user. */
 public final class SimClient {
@@ -22,8 +25,8 @@ public final class SimClient {
     private static final int PORTS = 20_000;
 
     private final long id;
-    private final SimCluster cluster;
-    private final int server;
+    private final ClientTransport transport;
+    private final Host host;
     private final String account;
     private final String user;
     private final ClientLibrary library;
@@ -35,7 +38,7 @@ public final class SimClient {
     private final Long2ObjectOpenHashMap<ResponseListener> pendingRequests = new Long2ObjectOpenHashMap<>();
 
     /** Traffic counters from the server's point of view. */
-    public record Traffic(DataStats in, DataStats out) {}
+    record Traffic(DataStats in, DataStats out) {}
 
     private long lastActivity;
     private Traffic traffic = new Traffic(DataStats.NONE, DataStats.NONE);
@@ -46,17 +49,24 @@ public final class SimClient {
     /** The protocol client behind this connection, or null. */
     private @Nullable ProtocolClient connection;
 
-    SimClient(long id, SimCluster cluster, int server, String account, String user, ClientLibrary library) {
+    SimClient(
+            long id,
+            ClientTransport transport,
+            RandomSource random,
+            Host host,
+            String account,
+            String user,
+            ClientLibrary library) {
         this.id = id;
-        this.cluster = cluster;
-        this.server = server;
+        this.transport = transport;
+        this.host = host;
         this.account = account;
         this.user = user;
         this.library = library;
-        this.connectedAt = cluster.now();
+        this.connectedAt = transport.now();
         this.lastActivity = connectedAt;
-        this.toServer = new ClientChannel(cluster.random(), -2 * id - 2);
-        this.fromServer = new ClientChannel(cluster.random(), -2 * id - 3);
+        this.toServer = new ClientChannel(random, -2 * id - 2);
+        this.fromServer = new ClientChannel(random, -2 * id - 3);
     }
 
     public long id() {
@@ -65,7 +75,11 @@ public final class SimClient {
 
     /** Returns the index of the client's server. */
     public int server() {
-        return server;
+        return host.index();
+    }
+
+    Host host() {
+        return host;
     }
 
     public String account() {
@@ -92,24 +106,28 @@ public final class SimClient {
         return connectedAt;
     }
 
+    long roundTripNanos() {
+        return transport.roundTripNanos(this);
+    }
+
     public boolean isConnected() {
         return connected;
     }
 
-    public Traffic traffic() {
+    Traffic traffic() {
         return traffic;
     }
 
     /** Counts a message that the server received from this client. As in NATS, the size covers headers and payload. */
     void countInbound(int bytes) {
         traffic = new Traffic(traffic.in().plus(new DataStats(1, bytes)), traffic.out());
-        lastActivity = cluster.now();
+        lastActivity = transport.now();
     }
 
     /** Counts a message that the server sent to this client. */
-    void countOutbound(int bytes) {
+    private void countOutbound(int bytes) {
         traffic = new Traffic(traffic.in(), traffic.out().plus(new DataStats(1, bytes)));
-        lastActivity = cluster.now();
+        lastActivity = transport.now();
     }
 
     /** Returns one direction of the connection. */
@@ -117,8 +135,17 @@ public final class SimClient {
         return upstream ? toServer : fromServer;
     }
 
-    public void attach(ProtocolClient client) {
+    /**
+     * Makes this a connection that speaks the NATS protocol.
+     *
+     * @param receiver receives the messages of the client's subscriptions, without further latency
+     * @param echo whether the client receives its own messages
+     * @param wantsNoResponders whether a request without interest gets status 503
+     */
+    public ProtocolClient attachProtocol(ProtocolClient.Receiver receiver, boolean echo, boolean wantsNoResponders) {
+        ProtocolClient client = new ProtocolClient(transport, this, receiver, echo, wantsNoResponders);
         connection = client;
+        return client;
     }
 
     /** Counts a message delivered to a subscription of the attached protocol client. */
@@ -144,7 +171,7 @@ public final class SimClient {
     }
 
     /** Returns the connection as the server's monitoring reports it. */
-    public ServerSockets.Client describe(long rttMicros) {
+    ServerSockets.Client describe(long rttMicros) {
         int port = FIRST_PORT + (int) (id % PORTS);
         return new ServerSockets.Client(
                 id,
@@ -175,13 +202,14 @@ public final class SimClient {
     public long request(String subject, Headers headers, Payload payload, ResponseListener listener) {
         long request = ++requestCount;
         pendingRequests.put(request, listener);
-        cluster.clientTransport().sendToServer(this, subject, headers, payload, new Inbox(server, id, request));
+        transport.sendToServer(
+                new ClientMessage(this, subject, headers, payload, new Inbox(server(), id, request), null));
         return request;
     }
 
     /** Publishes a message without a reply subject. */
     public void publish(String subject, Headers headers, Payload payload) {
-        cluster.clientTransport().sendToServer(this, subject, headers, payload, Inbox.NONE);
+        transport.sendToServer(new ClientMessage(this, subject, headers, payload, Inbox.NONE, null));
     }
 
     /**
@@ -189,7 +217,7 @@ public final class SimClient {
      * link's latency.
      */
     public ProtocolClient newSubscriber(ProtocolClient.Receiver receiver) {
-        return new ProtocolClient(cluster, this, new OrderedReceiver(receiver), true, false);
+        return new ProtocolClient(transport, this, new OrderedReceiver(receiver), true, false);
     }
 
     private final class OrderedReceiver implements ProtocolClient.Receiver {
@@ -203,12 +231,11 @@ public final class SimClient {
         @Override
         public void onMessage(ClientSubscription subscription, RoutedMessage message) {
             countOutbound(message.headerBlock().length + message.body().length);
-            lastArrival = cluster.clientTransport()
-                    .sendToClient(
-                            SimClient.this,
-                            lastArrival,
-                            message.body().length,
-                            () -> receiver.onMessage(subscription, message));
+            lastArrival = transport.sendToClient(
+                    SimClient.this,
+                    lastArrival,
+                    message.body().length,
+                    () -> receiver.onMessage(subscription, message));
         }
 
         @Override
@@ -239,11 +266,11 @@ public final class SimClient {
      */
     void close(String reason) {
         connected = false;
-        cluster.onClientClosed(this, reason);
+        transport.close(this, reason);
         pendingRequests.clear();
     }
 
-    public void onDisconnected() {
+    void onDisconnected() {
         connected = false;
         pendingRequests.clear();
         Consumer<SimClient> action = onDisconnect;
@@ -252,24 +279,31 @@ public final class SimClient {
         }
     }
 
-    void onResponse(long request, Headers headers, Payload payload) {
-        ResponseListener listener = pendingRequests.get(request);
-        if (listener != null) {
-            listener.onResponse(headers, payload);
-        }
+    /** Sends a response of server {@code from} over this connection to the request's listener. */
+    void sendResponse(long request, int from, ApiResponse response, Payload payload) {
+        countOutbound(payload.size());
+        transport.sendToClient(this, 0, payload.size(), () -> {
+            transport.observer().onResponse(transport.now(), this, request, from, response);
+            listener(request).onResponse(Headers.NONE, payload);
+        });
+    }
+
+    /** Sends a message or status of server {@code from} over this connection to the request's listener. */
+    void sendDelivery(long request, int from, Delivery delivery) {
+        Headers headers = delivery.headers();
+        int headerBytes = delivery.isStatus() ? HeaderBlock.write(headers).length : headers.size();
+        countOutbound(headerBytes + delivery.payload().size());
+        transport.sendToClient(this, 0, delivery.size(), () -> {
+            transport.observer().onDeliveryReceived(transport.now(), this, request, from, delivery);
+            listener(request).onDelivery(delivery);
+        });
     }
 
     void onNoResponders(long request) {
-        ResponseListener listener = pendingRequests.get(request);
-        if (listener != null) {
-            listener.onNoResponders();
-        }
+        listener(request).onNoResponders();
     }
 
-    void onDelivery(long request, Delivery delivery) {
-        ResponseListener listener = pendingRequests.get(request);
-        if (listener != null) {
-            listener.onDelivery(delivery);
-        }
+    private ResponseListener listener(long request) {
+        return pendingRequests.getOrDefault(request, ResponseListener.IGNORE);
     }
 }

@@ -4,7 +4,6 @@ import wavetank.core.api.ApiRequest;
 import wavetank.core.api.common.Headers;
 import wavetank.core.api.common.Payload;
 import wavetank.core.api.consumer.Delivery;
-import wavetank.sim.cluster.SimCluster;
 import wavetank.sim.json.RequestWriter;
 
 /**
@@ -18,12 +17,10 @@ public final class SourceTrafficPublisher {
     private static final String REPLY_PREFIX = "$JSC.R.";
     private static final Headers API_LEVEL_HEADER = Headers.of("Nats-Required-Api-Level", "4");
 
-    private final SimCluster cluster;
-    private final int server;
+    private final InterestTable interest;
 
-    public SourceTrafficPublisher(SimCluster cluster, int server) {
-        this.cluster = cluster;
-        this.server = server;
+    public SourceTrafficPublisher(InterestTable interest) {
+        this.interest = interest;
     }
 
     public void publishConsumerCreate(String account, ApiRequest.ConsumerCreate request) {
@@ -35,20 +32,19 @@ public final class SourceTrafficPublisher {
         }
     }
 
-    public void publishDelivery(String account, String deliverSubject, Delivery d) {
+    public void publishDelivery(String account, String deliverSubject, Delivery delivery) {
         if (hasInterest(account, deliverSubject)) {
-            String subject = d.isStatus() ? deliverSubject : d.subject();
-            publish(account, deliverSubject, subject, d.reply(), d.headers(), d.payload());
+            String subject = delivery.isStatus() ? deliverSubject : delivery.subject();
+            publish(account, deliverSubject, subject, delivery.reply(), delivery.headers(), delivery.payload());
         }
     }
 
     private boolean hasInterest(String account, String target) {
-        return cluster.interestTable(server).hasInterest(account, target);
+        return interest.hasInterest(account, target);
     }
 
     private void publish(
             String account, String target, String subject, String reply, Headers headers, Payload payload) {
-        cluster.interestTable(server)
-                .publish(null, account, RoutedMessage.of(target, subject, reply, headers, payload.toBytes()));
+        interest.publish(null, account, RoutedMessage.of(target, subject, reply, headers, payload.toBytes()));
     }
 }

@@ -81,4 +81,9 @@ record TracedMessage(String account, RoutedMessage message, Headers headers, Inb
         Headers storedHeaders = isTraceOnly() ? headers : headers.withReplaced(DESTINATION, DISABLED);
         return new PublishRequest(subject(), storedHeaders, Payload.of(message.body()), reply, trace);
     }
+
+    /** Returns the message as it is routed without tracing. */
+    ClientMessage toClientMessage(SimClient sender) {
+        return new ClientMessage(sender, subject(), headers, Payload.of(message.body()), reply, message);
+    }
 }

@@ -2,7 +2,6 @@ package wavetank.sim.cluster.host;
 
 import java.util.ArrayList;
 import wavetank.core.raft.storage.WriteKind;
-import wavetank.sim.cluster.SimServer;
 
 /**
  * Injects crashes in the middle of a step, between two disk operations.
@@ -29,30 +28,15 @@ public final class CrashPoints {
         AFTER_COMMIT_APPLIED
     }
 
-    /** Unwinds the step of a crashing process up to the code that started the step. */
-    public static final class CrashSignal extends RuntimeException {
-        private final transient Runnable crashAction;
-
-        private CrashSignal(Runnable crashAction) {
-            super("a process dies", null, false, false);
-            this.crashAction = crashAction;
-        }
-
-        /** Runs the crash action. Call it only after the stack of the process has unwound. */
-        public void crashServer() {
-            crashAction.run();
-        }
-    }
-
     private static final class ArmedPoint {
-        final SimServer server;
+        final Host server;
         final Point point;
         final Runnable crash;
 
         /** Remaining visits to the point, including the one that crashes. */
         int remaining;
 
-        ArmedPoint(SimServer server, Point point, int occurrence, Runnable crash) {
+        ArmedPoint(Host server, Point point, int occurrence, Runnable crash) {
             this.server = server;
             this.point = point;
             this.remaining = occurrence;
@@ -73,26 +57,17 @@ public final class CrashPoints {
      * @param crash the crash action, such as a kill or a power-off
      * @return an action that disarms the point
      */
-    public Runnable arm(SimServer server, Point point, int occurrence, Runnable crash) {
+    public Runnable arm(Host server, Point point, int occurrence, Runnable crash) {
         ArmedPoint armed = new ArmedPoint(server, point, occurrence, crash);
         armedPoints.add(armed);
         return () -> armedPoints.remove(armed);
     }
 
     /** Disarms all crash points of the server. */
-    public void disarm(SimServer server) {
+    public void disarm(Host server) {
         armedPoints.removeIf(armed -> armed.server == server);
         if (crashingServer == server.index()) {
             crashingServer = NO_SERVER;
-        }
-    }
-
-    /** Runs an action of a process and handles a crash during it. */
-    public static void runCrashable(Runnable action) {
-        try {
-            action.run();
-        } catch (CrashSignal crash) {
-            crash.crashServer();
         }
     }
 
@@ -103,7 +78,7 @@ public final class CrashPoints {
 
     // ---- hooks called by running processes
 
-    public void beforeWrite(SimServer server, WriteKind write) {
+    public void beforeWrite(Host server, WriteKind write) {
         if (!armedPoints.isEmpty()) {
             reach(server, pointBefore(write));
         }
@@ -117,7 +92,7 @@ public final class CrashPoints {
         };
     }
 
-    public void afterWrite(SimServer server, WriteKind write) {
+    public void afterWrite(Host server, WriteKind write) {
         if (!armedPoints.isEmpty()) {
             reach(server, pointAfter(write));
         }
@@ -134,14 +109,14 @@ public final class CrashPoints {
     /**
      * Also suppresses the messages sent during the apply, such as a PubAck, if the server will crash right after it.
      */
-    public void beforeApply(SimServer server) {
+    public void beforeApply(Host server) {
         if (!armedPoints.isEmpty()) {
             reach(server, Point.BEFORE_COMMIT_APPLIED);
             markIfCrashingAfterApply(server);
         }
     }
 
-    private void markIfCrashingAfterApply(SimServer server) {
+    private void markIfCrashingAfterApply(Host server) {
         for (ArmedPoint armed : armedPoints) {
             if (armed.server == server && armed.point == Point.AFTER_COMMIT_APPLIED && armed.remaining == 1) {
                 crashingServer = server.index();
@@ -149,13 +124,13 @@ public final class CrashPoints {
         }
     }
 
-    public void afterApply(SimServer server) {
+    public void afterApply(Host server) {
         if (!armedPoints.isEmpty()) {
             reach(server, Point.AFTER_COMMIT_APPLIED);
         }
     }
 
-    private void reach(SimServer server, Point point) {
+    private void reach(Host server, Point point) {
         for (ArmedPoint armed : armedPoints) {
             if (armed.server == server && armed.point == point && --armed.remaining == 0) {
                 throw new CrashSignal(armed.crash);

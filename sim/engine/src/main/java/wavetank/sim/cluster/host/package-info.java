@@ -1,4 +1,7 @@
-/** TODO: describe the package. */
+/**
+ * The lowest layer of the simulated cluster: a machine's process state and backlog
+ * ({@link wavetank.sim.cluster.host.Host}), crash injection, and fixed service times.
+ */
 @NullMarked
 package wavetank.sim.cluster.host;
 

@@ -5,7 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import wavetank.core.kernel.RandomSource;
 import wavetank.core.kernel.RandomStream;
-import wavetank.sim.cluster.SimCluster;
+import wavetank.sim.cluster.host.Host;
 import wavetank.sim.net.Latency;
 
 /** Latency model for disk writes and syncs. Times are virtual µs. */
@@ -28,7 +28,7 @@ public final class DiskLatencyModel {
     private final Latency sync;
 
     /** Effective slowdown by server; null for normal speed. */
-    private final @Nullable Slowdown[] slowdowns = new Slowdown[SimCluster.MAX_SERVERS];
+    private final @Nullable Slowdown[] slowdowns = new Slowdown[Host.MAX_HOSTS];
 
     /** Active slowdowns in start order. A server's most recent one applies. */
     private final List<Slowdown> active = new ArrayList<>();

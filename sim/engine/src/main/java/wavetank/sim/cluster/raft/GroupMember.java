@@ -13,7 +13,7 @@ import wavetank.core.raft.log.Operation;
 import wavetank.core.raft.log.StateSnapshot;
 import wavetank.core.raft.node.HostedNode;
 import wavetank.core.raft.node.RaftNode;
-import wavetank.sim.cluster.SimServer;
+import wavetank.sim.cluster.host.Host;
 import wavetank.sim.loop.WaitStage;
 
 /**
@@ -21,8 +21,9 @@ import wavetank.sim.loop.WaitStage;
  * pending between them.
  */
 public final class GroupMember extends HostedNode implements RaftMember {
+    private final MultiRaftRuntime runtime;
     private final SimGroup group;
-    private final SimServer server;
+    private final Host server;
     private final StateMachine stateMachine;
     private final byte peer;
 
@@ -60,8 +61,9 @@ public final class GroupMember extends HostedNode implements RaftMember {
     /** Number of writes and syncs so far; an input to their random draws. */
     int diskOps;
 
-    public GroupMember(SimGroup group, SimServer server, RaftNode node, StateMachine stateMachine) {
+    GroupMember(MultiRaftRuntime runtime, SimGroup group, Host server, RaftNode node, StateMachine stateMachine) {
         super(node);
+        this.runtime = runtime;
         this.group = group;
         this.server = server;
         this.stateMachine = stateMachine;
@@ -72,12 +74,8 @@ public final class GroupMember extends HostedNode implements RaftMember {
         return group;
     }
 
-    SimServer server() {
+    Host server() {
         return server;
-    }
-
-    private MultiRaftRuntime runtime() {
-        return server.runtime();
     }
 
     byte peer() {
@@ -147,7 +145,7 @@ public final class GroupMember extends HostedNode implements RaftMember {
             running = true;
             releaseEarlyMessages();
             applyCursor = node().nextToApply() - 1;
-            runtime().markDirty(this);
+            runtime.markDirty(this);
         }
     }
 
@@ -156,14 +154,14 @@ public final class GroupMember extends HostedNode implements RaftMember {
         earlyMessages = null;
         if (queue != null) {
             for (InFlightMessage m : queue) {
-                runtime().loop().release(m, now(), WaitStage.AT_NODE);
+                runtime.loop().release(m, now(), WaitStage.AT_NODE);
             }
         }
     }
 
     /** Returns the queue of notifications for the state machine. */
     SignalQueue signals() {
-        SignalQueue pending = signals == null ? runtime().acquireSignalQueue() : signals;
+        SignalQueue pending = signals == null ? runtime.acquireSignalQueue() : signals;
         signals = pending;
         return pending;
     }
@@ -173,7 +171,7 @@ public final class GroupMember extends HostedNode implements RaftMember {
         long first = pending.take();
         if (pending.isEmpty()) {
             signals = null;
-            runtime().releaseSignalQueue(pending);
+            runtime.releaseSignalQueue(pending);
         }
         return first;
     }
@@ -187,7 +185,7 @@ public final class GroupMember extends HostedNode implements RaftMember {
 
     @Override
     public long lastHeartbeatAt() {
-        return runtime().quiescence().lastHeartbeatSentAt(group);
+        return runtime.quiescence().lastHeartbeatSentAt(group);
     }
 
     @Override
@@ -198,7 +196,7 @@ public final class GroupMember extends HostedNode implements RaftMember {
 
     @Override
     public long lastReceivedFrom(int other) {
-        QuiescenceManager quiescence = runtime().quiescence();
+        QuiescenceManager quiescence = runtime.quiescence();
         return this == group.quiescedLeader
                 ? quiescence.lastResponseReceivedAt(group, peer, other)
                 : quiescence.lastHeartbeatReceivedAt(group, other, peer);
@@ -229,8 +227,8 @@ public final class GroupMember extends HostedNode implements RaftMember {
                 sink.setMember(this);
                 node().flush(now(), sink);
             } else {
-                if (runtime().isObserved()) {
-                    runtime().observer().afterStep(now(), group.name, this);
+                if (runtime.isObserved()) {
+                    runtime.observer().afterStep(now(), group.name, this);
                 }
                 return;
             }
@@ -279,7 +277,7 @@ public final class GroupMember extends HostedNode implements RaftMember {
     }
 
     private void notifyLeadership(long now, boolean isLeader, long term) {
-        runtime().observer().onLeadershipChange(now, group.name, peer, isLeader, term);
+        runtime.observer().onLeadershipChange(now, group.name, peer, isLeader, term);
         stateMachine.onLeadershipChange(now, isLeader, term);
     }
 
@@ -293,7 +291,7 @@ public final class GroupMember extends HostedNode implements RaftMember {
     }
 
     private void applyNext(RaftEffectHandler sink) {
-        MultiRaftRuntime runtime = runtime();
+
         RaftNode node = node();
         long now = runtime.now();
         long index = ++applyCursor;
@@ -329,17 +327,17 @@ public final class GroupMember extends HostedNode implements RaftMember {
      * work is processed afterwards.
      */
     private RaftNode prepareNode() {
-        runtime().markDirty(this);
+        runtime.markDirty(this);
         sink().setMember(this);
         return node();
     }
 
     private RaftEffectHandler sink() {
-        return runtime().sink();
+        return runtime.sink();
     }
 
     private long now() {
-        return runtime().now();
+        return runtime.now();
     }
 
     @Override
@@ -394,7 +392,7 @@ public final class GroupMember extends HostedNode implements RaftMember {
     @Override
     public void setOutOfResources(boolean exceeded) {
         if (!stopped) {
-            runtime().markDirty(this);
+            runtime.markDirty(this);
             node().setOutOfResources(exceeded);
         }
     }
@@ -455,21 +453,21 @@ public final class GroupMember extends HostedNode implements RaftMember {
     @Override
     public void stop() {
         if (!stopped) {
-            runtime().quiescence().unquiesce(group);
+            runtime.quiescence().unquiesce(group);
             stopped = true;
             running = false;
-            runtime().discard(earlyMessages);
+            runtime.discard(earlyMessages);
             earlyMessages = null;
             node().stop();
-            runtime().remove(this);
+            runtime.remove(this);
         }
     }
 
     @Override
     public void delete() {
         stop();
-        server.deleteStorage(group.name);
-        runtime().observer().onStorageDeleted(group.name, peer());
+        runtime.setStorage(group, peer, null);
+        runtime.observer().onStorageDeleted(group.name, peer());
     }
 
     @Override

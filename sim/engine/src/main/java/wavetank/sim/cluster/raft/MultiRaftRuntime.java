@@ -12,10 +12,13 @@ import wavetank.core.kernel.Event;
 import wavetank.core.kernel.RandomSource;
 import wavetank.core.raft.LogLevel;
 import wavetank.core.raft.Message;
+import wavetank.core.raft.RaftOptions;
+import wavetank.core.raft.StateMachine;
+import wavetank.core.raft.node.RaftNode;
 import wavetank.core.raft.storage.RaftStorage;
-import wavetank.sim.cluster.ClusterObserver;
-import wavetank.sim.cluster.SimServer;
 import wavetank.sim.cluster.host.CrashPoints;
+import wavetank.sim.cluster.host.CrashSignal;
+import wavetank.sim.cluster.host.Host;
 import wavetank.sim.loop.EventLoop;
 import wavetank.sim.loop.WaitStage;
 import wavetank.sim.net.LinkMatrix;
@@ -52,7 +55,7 @@ public final class MultiRaftRuntime implements EventLoop.Handler {
 
     private final ArrayDeque<GroupMember> moreDirty = new ArrayDeque<>();
 
-    private ClusterObserver observer = ClusterObserver.NONE;
+    private RaftObserver observer = RaftObserver.NONE;
 
     /** Whether an observer is set. Per-message and log notifications are skipped otherwise. */
     private boolean observed;
@@ -88,6 +91,14 @@ public final class MultiRaftRuntime implements EventLoop.Handler {
         return loop.now();
     }
 
+    public RandomSource random() {
+        return random;
+    }
+
+    public LinkMatrix links() {
+        return links;
+    }
+
     public DiskLatencyModel disk() {
         return disk;
     }
@@ -104,22 +115,22 @@ public final class MultiRaftRuntime implements EventLoop.Handler {
         return linkController;
     }
 
-    public RaftEffectHandler sink() {
+    RaftEffectHandler sink() {
         return sink;
     }
 
-    public ClusterObserver observer() {
+    public RaftObserver observer() {
         return observer;
     }
 
     /** Returns whether an observer is set. The hot path checks this before notifying. */
-    public boolean isObserved() {
+    boolean isObserved() {
         return observed;
     }
 
-    public void setObserver(ClusterObserver newObserver) {
+    public void setObserver(RaftObserver newObserver) {
         observer = newObserver;
-        observed = newObserver != ClusterObserver.NONE;
+        observed = newObserver != RaftObserver.NONE;
         updateQuiescenceEnabled();
     }
 
@@ -268,11 +279,20 @@ public final class MultiRaftRuntime implements EventLoop.Handler {
         }
     }
 
-    /** Registers a starting member. */
-    public void add(GroupMember member) {
-        quiescence.unquiesce(member.simGroup());
-        member.simGroup().setMember(member.peer(), member);
-        member.server().memberStarted();
+    /**
+     * Starts a member's node over its storage. The member queues incoming messages until
+     * {@link GroupMember#startRunning} is called.
+     */
+    public GroupMember startMember(
+            SimGroup group, Host server, RaftOptions options, RaftStorage storage, StateMachine stateMachine) {
+        GroupMember member = new GroupMember(this, group, server, new RaftNode(options, storage, random), stateMachine);
+        assert group.member(server.index()) == null : member + " is already running";
+        quiescence.unquiesce(group);
+        group.setMember(server.index(), member);
+        server.memberStarted();
+        sink.setMember(member);
+        member.node().start(now(), sink);
+        return member;
     }
 
     void remove(GroupMember member) {
@@ -365,7 +385,7 @@ public final class MultiRaftRuntime implements EventLoop.Handler {
         try {
             member.node().step(now(), m, sink);
             afterDelivery(member, m);
-        } catch (CrashPoints.CrashSignal crash) {
+        } catch (CrashSignal crash) {
             crash.crashServer();
         }
     }
@@ -416,7 +436,7 @@ public final class MultiRaftRuntime implements EventLoop.Handler {
         try {
             member.node().tick(now(), sink);
             member.processPendingWork(sink);
-        } catch (CrashPoints.CrashSignal crash) {
+        } catch (CrashSignal crash) {
             crash.crashServer();
         }
     }
@@ -468,7 +488,7 @@ public final class MultiRaftRuntime implements EventLoop.Handler {
         try {
             member.processPendingWork(sink);
             rescheduleTimer(member);
-        } catch (CrashPoints.CrashSignal crash) {
+        } catch (CrashSignal crash) {
             crash.crashServer();
         }
     }
@@ -476,7 +496,7 @@ public final class MultiRaftRuntime implements EventLoop.Handler {
     // ---- servers
 
     /** Unquiesces the server's groups. Call it before changing the server's state. */
-    public void unquiesceGroupsOn(SimServer server) {
+    public void unquiesceGroupsOn(Host server) {
         quiescence.unquiesceGroupsOn(1L << server.index());
     }
 
@@ -493,33 +513,11 @@ public final class MultiRaftRuntime implements EventLoop.Handler {
     }
 
     /** Releases a server's backlog in order, then lets its members check their timers. */
-    public void releaseBacklog(SimServer server) {
+    public void releaseBacklog(Host server) {
         for (Event event : server.drainBacklog()) {
             loop.release(event, now(), WaitStage.IN_SERVER);
         }
         loop.at(now(), () -> markMembersDirty(server.index()));
-    }
-
-    /** Notifies the observer that the server has lost data of these groups. */
-    public void reportLoss(SimServer server, List<String> names, StorageLoss filter) {
-        for (String name : names) {
-            observer.onStorageLoss(name, server.index(), filter);
-        }
-    }
-
-    /** Deletes the store directory of a stopped server. */
-    public void wipe(SimServer server) {
-        List<String> names = server.storedGroupNames(false);
-        reportLoss(server, names, StorageLoss.WIPED);
-        names.forEach(name -> observer.onStorageDeleted(name, server.index()));
-        server.wipe();
-    }
-
-    /** Deletes one group's storage on a stopped server. */
-    public void wipe(SimServer server, String group) {
-        reportLoss(server, List.of(group), StorageLoss.WIPED);
-        observer.onStorageDeleted(group, server.index());
-        server.deleteStorage(group);
     }
 
     private void markMembersDirty(int server) {

@@ -3,8 +3,7 @@ package wavetank.sim.cluster.raft;
 import java.util.ArrayList;
 import java.util.List;
 import wavetank.core.kernel.Event;
-import wavetank.sim.cluster.SimCluster;
-import wavetank.sim.cluster.SimServer;
+import wavetank.sim.cluster.host.Host;
 import wavetank.sim.cluster.host.ServiceTimes;
 import wavetank.sim.loop.EventLoop;
 import wavetank.sim.loop.WaitStage;
@@ -31,17 +30,17 @@ public final class OverloadModel {
     private final List<Load> active = new ArrayList<>();
 
     /** Service time in µs per message, by server; 0 if the server is not overloaded. */
-    private final long[] serviceTime = new long[SimCluster.MAX_SERVERS];
+    private final long[] serviceTime = new long[Host.MAX_HOSTS];
 
     /** Whether a server is working on the head of its backlog, by server. */
-    private final boolean[] busy = new boolean[SimCluster.MAX_SERVERS];
+    private final boolean[] busy = new boolean[Host.MAX_HOSTS];
 
     OverloadModel(MultiRaftRuntime runtime) {
         this.runtime = runtime;
     }
 
     /** Multiplies the server's time per message by {@code factor}, and returns an action that ends the overload. */
-    public Runnable begin(SimServer server, double factor) {
+    public Runnable begin(Host server, double factor) {
         Load load = new Load(server.index(), Math.max(1, (long) (factor * ServiceTimes.HANDLE_MESSAGE)));
         active.add(load);
         setServiceTime(server, load.serviceTime);
@@ -54,14 +53,14 @@ public final class OverloadModel {
         };
     }
 
-    private void setServiceTime(SimServer server, long micros) {
+    private void setServiceTime(Host server, long micros) {
         runtime.unquiesceGroupsOn(server);
         serviceTime[server.index()] = micros;
         server.setOverloaded(true);
     }
 
     /** Restores normal speed and releases the backlog at once. */
-    private void end(SimServer server) {
+    private void end(Host server) {
         serviceTime[server.index()] = 0;
         server.setOverloaded(false);
         if (!server.isPaused()) {
@@ -70,7 +69,7 @@ public final class OverloadModel {
     }
 
     /** Runs the action now, or queues it if the server is overloaded. */
-    public void runOrQueue(SimServer server, Runnable action) {
+    public void runOrQueue(Host server, Runnable action) {
         if (server.isOverloaded()) {
             enqueue(server, EventLoop.task(action));
         } else {
@@ -79,19 +78,19 @@ public final class OverloadModel {
     }
 
     /** Appends an event to the backlog of an overloaded server. */
-    void enqueue(SimServer server, Event event) {
+    void enqueue(Host server, Event event) {
         server.addToBacklog(event);
         if (!busy[server.index()]) {
             startNext(server);
         }
     }
 
-    private void startNext(SimServer server) {
+    private void startNext(Host server) {
         busy[server.index()] = true;
         runtime.loop().at(runtime.now() + serviceTime[server.index()], () -> finishCurrent(server));
     }
 
-    private void finishCurrent(SimServer server) {
+    private void finishCurrent(Host server) {
         busy[server.index()] = false;
         Event first = server.isPaused() ? null : server.pollBacklog();
         if (first instanceof InFlightMessage m) {

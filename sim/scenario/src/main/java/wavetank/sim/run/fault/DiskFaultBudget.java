@@ -46,12 +46,12 @@ public final class DiskFaultBudget {
         }
         boolean permanent = diskFault.file() == FileKind.MESSAGE_BLOCKS;
         servers.forEach(s -> damagedInRun.put(
-                s.index(), permanent && !s.profile().discardsCorruptReplicas() ? Integer.MAX_VALUE : s.startCount()));
+                s.index(), permanent && !s.profile().discardsCorruptReplicas() ? Integer.MAX_VALUE : s.incarnation()));
         return false;
     }
 
     private boolean hasRecovered(SimServer server, int startCount) {
-        return server.startCount() > startCount
+        return server.incarnation() > startCount
                 && context.cluster().diskFaults().isFullyRecovered(server);
     }
 

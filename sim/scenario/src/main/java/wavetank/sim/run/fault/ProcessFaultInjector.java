@@ -192,10 +192,10 @@ final class ProcessFaultInjector {
     }
 
     private void startAfter(SimServer server, long micros) {
-        int startCount = server.startCount();
+        int startCount = server.incarnation();
         cluster.loop().at(cluster.now() + micros, () -> {
             boolean halted = faults.stream().anyMatch(fault -> fault.halted.contains(server));
-            if (halted || server.startCount() != startCount) {
+            if (halted || server.incarnation() != startCount) {
                 return;
             }
             if (server.isRunning()) {

@@ -1,4 +1,4 @@
-package wavetank.sim.cluster.host;
+package wavetank.sim.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static wavetank.core.kernel.Micros.SECOND;
@@ -13,12 +13,10 @@ import wavetank.core.api.common.Payload;
 import wavetank.core.raft.storage.RaftStorage;
 import wavetank.core.raft.storage.UnsyncedWritePolicy;
 import wavetank.core.stream.StreamNode;
-import wavetank.sim.cluster.ClusterSpec;
-import wavetank.sim.cluster.MetaGroupFaults;
-import wavetank.sim.cluster.SimCluster;
-import wavetank.sim.cluster.SimServer;
 import wavetank.sim.cluster.client.ResponseListener;
 import wavetank.sim.cluster.host.CrashPoints.Point;
+import wavetank.sim.cluster.host.CrashSignal;
+import wavetank.sim.cluster.host.ServerState;
 import wavetank.sim.cluster.raft.GroupMember;
 
 /** Tests that a crash between two writes persists the earlier write and not the later one. */
@@ -65,6 +63,10 @@ final class CrashPointsTest {
                 .filter(SimServer::isRunning)
                 .findFirst()
                 .orElseThrow();
+        request(entryServer, subject, body);
+    }
+
+    private void request(SimServer entryServer, String subject, String body) {
         cluster.connect(entryServer, "APP", "app")
                 .request(subject, Headers.NONE, Payload.of(body), new ResponseListener() {
                     @Override
@@ -127,7 +129,7 @@ final class CrashPointsTest {
         cluster.crashPoints()
                 .arm(follower, Point.AFTER_WAL_APPEND, 3, () -> cluster.powerOff(follower, UnsyncedWritePolicy.KEEP));
         for (int i = 0; i < 4; i++) {
-            request("orders", "another");
+            request(leader, "orders", "another");
             runFor(SECOND);
         }
         assertThat(follower.state()).isEqualTo(ServerState.POWER_OFF);
@@ -160,7 +162,7 @@ final class CrashPointsTest {
     // ---- snapshots
 
     private void snapshot(SimServer server) {
-        CrashPoints.runCrashable(
+        CrashSignal.runCrashable(
                 () -> member(server).snapshot(orders(server).store().snapshot(0), true));
     }
 

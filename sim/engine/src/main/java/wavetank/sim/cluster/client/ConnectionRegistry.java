@@ -1,4 +1,4 @@
-package wavetank.sim.cluster;
+package wavetank.sim.cluster.client;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -6,38 +6,55 @@ import java.util.Deque;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import wavetank.core.api.monitor.DataStats;
 import wavetank.core.server.JetStreamServer;
 import wavetank.core.server.env.ServerSockets;
-import wavetank.sim.cluster.client.SimClient;
+import wavetank.sim.cluster.host.Host;
+import wavetank.sim.cluster.transport.ServerTransport;
+import wavetank.sim.loop.EventLoop;
 
 /** The route and client connections of one server process, with client traffic statistics for monitoring. */
-final class ConnectionRegistry implements ServerSockets {
+public final class ConnectionRegistry implements ServerSockets {
     /** NATS {@code DEFAULT_MAX_CLOSED_CLIENTS}. */
     private static final int MAX_CLOSED_CLIENTS = 10_000;
 
-    private final SimCluster cluster;
-    private final SimServer server;
+    private final EventLoop loop;
+    private final ServerTransport servers;
+    private final Host server;
+
+    /** Round-trip time to clients, in µs. */
+    private final long clientRoundTrip;
+
+    private final Consumer<SimClient> kickAction;
 
     /** Time of the latest connection to each server, by server index. */
     private final SortedMap<Integer, Long> connectedSince = new TreeMap<>();
 
     private final SortedMap<Long, SimClient> clients = new TreeMap<>();
     private final Deque<ClosedClient> closed = new ArrayDeque<>();
-    private long everConnected;
+    private long totalConnections;
 
     /** Traffic of closed connections, by account. */
-    private final SortedMap<String, DataStats> pastIn = new TreeMap<>();
+    private final SortedMap<String, DataStats> closedIn = new TreeMap<>();
 
-    private final SortedMap<String, DataStats> pastOut = new TreeMap<>();
+    private final SortedMap<String, DataStats> closedOut = new TreeMap<>();
 
-    ConnectionRegistry(SimCluster cluster, SimServer server) {
-        this.cluster = cluster;
+    ConnectionRegistry(
+            EventLoop loop,
+            ServerTransport servers,
+            Host server,
+            long clientRoundTrip,
+            Consumer<SimClient> kickAction) {
+        this.loop = loop;
+        this.servers = servers;
         this.server = server;
+        this.clientRoundTrip = clientRoundTrip;
+        this.kickAction = kickAction;
     }
 
-    void onRouteConnected(SimServer other) {
-        connectedSince.put(other.index(), cluster.now());
+    public void onRouteConnected(Host other) {
+        connectedSince.put(other.index(), loop.now());
     }
 
     /** Returns the connected clients in connection order. */
@@ -46,7 +63,7 @@ final class ConnectionRegistry implements ServerSockets {
     }
 
     void onClientConnected(SimClient client) {
-        everConnected++;
+        totalConnections++;
         clients.put(client.id(), client);
     }
 
@@ -55,12 +72,12 @@ final class ConnectionRegistry implements ServerSockets {
         if (clients.remove(client.id()) == null) {
             return false;
         }
-        closed.add(new ClosedClient(describe(client), cluster.now(), reason));
+        closed.add(new ClosedClient(describe(client), loop.now(), reason));
         if (closed.size() > MAX_CLOSED_CLIENTS) {
             closed.remove();
         }
-        pastIn.merge(client.account(), client.traffic().in(), DataStats::plus);
-        pastOut.merge(client.account(), client.traffic().out(), DataStats::plus);
+        closedIn.merge(client.account(), client.traffic().in(), DataStats::plus);
+        closedOut.merge(client.account(), client.traffic().out(), DataStats::plus);
         return true;
     }
 
@@ -72,7 +89,7 @@ final class ConnectionRegistry implements ServerSockets {
     }
 
     private Client describe(SimClient client) {
-        return client.describe(2 * cluster.clientTransport().medianLatency());
+        return client.describe(clientRoundTrip);
     }
 
     @Override
@@ -82,27 +99,27 @@ final class ConnectionRegistry implements ServerSockets {
 
     @Override
     public long totalConnections() {
-        return everConnected;
+        return totalConnections;
     }
 
     @Override
     public DataStats closedClientsIn() {
-        return sum(pastIn);
+        return sum(closedIn);
     }
 
     @Override
     public DataStats closedClientsIn(String account) {
-        return pastIn.getOrDefault(account, DataStats.NONE);
+        return closedIn.getOrDefault(account, DataStats.NONE);
     }
 
     @Override
     public DataStats closedClientsOut() {
-        return sum(pastOut);
+        return sum(closedOut);
     }
 
     @Override
     public DataStats closedClientsOut(String account) {
-        return pastOut.getOrDefault(account, DataStats.NONE);
+        return closedOut.getOrDefault(account, DataStats.NONE);
     }
 
     private static DataStats sum(SortedMap<String, DataStats> accounts) {
@@ -112,13 +129,13 @@ final class ConnectionRegistry implements ServerSockets {
     @Override
     public List<Peer> peers() {
         List<Peer> peers = new ArrayList<>();
-        for (SimServer other : cluster.servers()) {
+        for (Host other : servers.hosts()) {
             JetStreamServer process = other.serverOrNull();
-            boolean connected = other != server && cluster.links().isConnected(server.index(), other.index());
+            boolean connected = other != server && servers.isReachable(server.index(), other.index());
             if (connected && process != null) {
                 long since = connectedSince.getOrDefault(other.index(), 0L);
-                long outbound = cluster.serverTransport().medianLatency(server.index(), other.index());
-                long inbound = cluster.serverTransport().medianLatency(other.index(), server.index());
+                long outbound = servers.medianLatency(server.index(), other.index());
+                long inbound = servers.medianLatency(other.index(), server.index());
                 peers.add(new Peer(other.index(), process.spec().id(), since, outbound + inbound));
             }
         }
@@ -131,7 +148,7 @@ final class ConnectionRegistry implements ServerSockets {
         if (client == null) {
             return false;
         }
-        cluster.dropClient(client, "Kicked");
+        kickAction.accept(client);
         return true;
     }
 }
