@@ -38,6 +38,8 @@
     <picocli.version>4.7.7</picocli.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <jline.version>3.30.16</jline.version>
+    <cron-utils.version>9.2.1</cron-utils.version>
+    <slf4j.version>2.0.17</slf4j.version>
     <record-builder.version>47</record-builder.version>
     <jspecify.version>1.0.0</jspecify.version>
     <jmh.version>1.37</jmh.version>
@@ -198,6 +200,21 @@
         <groupId>org.jline</groupId>
         <artifactId>jline-terminal-jni</artifactId>
         <version>${jline.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.cronutils</groupId>
+        <artifactId>cron-utils</artifactId>
+        <version>${cron-utils.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.slf4j</groupId>
+        <artifactId>slf4j-api</artifactId>
+        <version>${slf4j.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.slf4j</groupId>
+        <artifactId>slf4j-nop</artifactId>
+        <version>${slf4j.version}</version>
       </dependency>
       <dependency>
         <groupId>io.soabase.record-builder</groupId>

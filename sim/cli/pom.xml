@@ -51,6 +51,12 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-nop</artifactId>
+      <!-- cron-utils logs through SLF4J, which prints a warning if it finds no provider. -->
+      <scope>runtime</scope>
+    </dependency>
   </dependencies>
 
   <build>

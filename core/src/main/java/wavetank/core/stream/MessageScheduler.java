@@ -18,6 +18,7 @@ import wavetank.core.api.common.Headers;
 import wavetank.core.api.stream.StreamConfig;
 import wavetank.core.api.subject.Subjects;
 import wavetank.core.kernel.Micros;
+import wavetank.core.stream.schedule.CronEvaluator;
 import wavetank.core.stream.schedule.SchedulePattern;
 import wavetank.core.stream.store.StoredMessage;
 import wavetank.core.stream.store.StreamStore;
@@ -44,6 +45,7 @@ final class MessageScheduler {
 
     private final ServerContext env;
     private final StreamStore store;
+    private final CronEvaluator cron;
     private final Consumer<PublishRequest> publisher;
 
     /** Due time by schedule subject, in virtual µs. */
@@ -59,9 +61,10 @@ final class MessageScheduler {
     private long timerAt = Micros.NEVER;
 
     /** Creates the scheduler and loads the stored schedules. {@code publisher} has an effect only on the leader. */
-    MessageScheduler(ServerContext env, StreamStore store, Consumer<PublishRequest> publisher) {
+    MessageScheduler(ServerContext env, StreamStore store, CronEvaluator cron, Consumer<PublishRequest> publisher) {
         this.env = env;
         this.store = store;
+        this.cron = cron;
         this.publisher = publisher;
         for (long seq = store.firstSeq(); isEnabled() && seq <= store.lastSeq(); seq++) {
             StoredMessage message = store.get(seq);
@@ -81,7 +84,7 @@ final class MessageScheduler {
 
     // ---- validation
 
-    static @Nullable ApiError validate(StreamConfig config, PublishRequest publish) {
+    static @Nullable ApiError validate(StreamConfig config, PublishRequest publish, CronEvaluator cron) {
         Headers headers = publish.headers();
         boolean hasInvalidZone = headers.has(TIME_ZONE) && !SchedulePattern.isTimeZone(headers.get(TIME_ZONE));
         if (headers.get(PATTERN).isEmpty() && !hasInvalidZone) {
@@ -93,7 +96,7 @@ final class MessageScheduler {
         if (hasInvalidZone) {
             return ApiErrors.MESSAGE_SCHEDULES_TIME_ZONE_INVALID;
         }
-        if (next(headers, Instant.EPOCH).isEmpty()) {
+        if (next(headers, Instant.EPOCH, cron).isEmpty()) {
             return ApiErrors.MESSAGE_SCHEDULES_PATTERN_INVALID;
         }
         long ttl = MessageTtl.parse(headers, TTL);
@@ -159,8 +162,8 @@ final class MessageScheduler {
         return !headers.get(PATTERN).isEmpty();
     }
 
-    private static Optional<Instant> next(Headers scheduleHeaders, Instant from) {
-        return SchedulePattern.next(scheduleHeaders.get(PATTERN), scheduleHeaders.get(TIME_ZONE), from);
+    private static Optional<Instant> next(Headers scheduleHeaders, Instant from, CronEvaluator cron) {
+        return SchedulePattern.next(scheduleHeaders.get(PATTERN), scheduleHeaders.get(TIME_ZONE), from, cron);
     }
 
     /** Returns whether the subject is a literal subject of the stream other than the schedule's own. */
@@ -197,7 +200,7 @@ final class MessageScheduler {
         boolean isChanged = unschedule(isFinished ? scheduler : message.subject());
         if (!pattern.isEmpty()) {
             Instant since = env.clock().at(message.timeMicros() - env.clock().skewMicros());
-            next(message.headers(), since).ifPresent(time -> due.put(message.subject(), toVirtualTime(time)));
+            next(message.headers(), since, cron).ifPresent(time -> due.put(message.subject(), toVirtualTime(time)));
             isChanged = true;
         } else if (!next.isEmpty() && !isFinished && due.containsKey(scheduler)) {
             due.put(scheduler, toVirtualTime(Instant.parse(next)));
@@ -259,9 +262,9 @@ final class MessageScheduler {
     private Optional<Instant> nextOccurrence(StoredMessage scheduled) {
         Instant now = env.clock().at(env.now());
         Instant last = env.clock().at(due.getOrDefault(scheduled.subject(), env.now()));
-        return next(scheduled.headers(), last)
+        return next(scheduled.headers(), last, cron)
                 .filter(time -> !time.isBefore(now))
-                .or(() -> next(scheduled.headers(), now));
+                .or(() -> next(scheduled.headers(), now, cron));
     }
 
     /**

@@ -10,6 +10,7 @@ import wavetank.core.api.common.ApiError;
 import wavetank.core.api.common.Headers;
 import wavetank.core.api.stream.Storage;
 import wavetank.core.api.stream.StreamConfig;
+import wavetank.core.stream.schedule.CronEvaluator;
 import wavetank.core.stream.store.MessageSearch;
 import wavetank.core.stream.store.StoredMessage;
 import wavetank.core.stream.store.StreamStore;
@@ -40,16 +41,23 @@ final class PublishValidator {
     private final StreamStore store;
     private final DuplicateWindow duplicates;
     private final CounterHandler counters;
+    private final CronEvaluator cron;
     private final DiscardNewCheck discardNew;
 
     /** Messages proposed but not yet applied. */
     private InflightMessages inflight = NO_INFLIGHT;
 
-    PublishValidator(ServerContext env, StreamStore store, DuplicateWindow duplicates, CounterHandler counters) {
+    PublishValidator(
+            ServerContext env,
+            StreamStore store,
+            DuplicateWindow duplicates,
+            CounterHandler counters,
+            CronEvaluator cron) {
         this.env = env;
         this.store = store;
         this.duplicates = duplicates;
         this.counters = counters;
+        this.cron = cron;
         this.discardNew = new DiscardNewCheck(store);
     }
 
@@ -257,7 +265,7 @@ final class PublishValidator {
     }
 
     private @Nullable ApiError checkSchedule(StreamConfig config, PublishRequest publish, InflightMessages batch) {
-        ApiError error = MessageScheduler.validate(config, publish);
+        ApiError error = MessageScheduler.validate(config, publish, cron);
         return error == null ? MessageScheduler.validateCancellation(config, publish, store, inflight, batch) : error;
     }
 

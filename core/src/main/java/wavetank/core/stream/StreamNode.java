@@ -22,6 +22,7 @@ import wavetank.core.stream.catchup.StreamCatchupReceiver;
 import wavetank.core.stream.catchup.StreamCatchupSender;
 import wavetank.core.stream.catchup.StreamSync;
 import wavetank.core.stream.catchup.SyncChannel;
+import wavetank.core.stream.schedule.CronEvaluator;
 import wavetank.core.stream.store.StoredMessage;
 import wavetank.core.stream.store.StreamSnapshot;
 import wavetank.core.stream.store.StreamStore;
@@ -82,6 +83,7 @@ public final class StreamNode implements StateMachine, StreamCatchupReceiver.Rep
             StreamConfig config,
             StreamStore store,
             SyncChannel channel,
+            CronEvaluator cron,
             StreamListener listener) {
         this.env = env;
         this.account = account;
@@ -89,10 +91,11 @@ public final class StreamNode implements StateMachine, StreamCatchupReceiver.Rep
         this.store = store;
         this.listener = listener;
         this.counters = new CounterHandler(store);
-        this.validator = new PublishValidator(env, store, duplicates, counters);
+        this.validator = new PublishValidator(env, store, duplicates, counters, cron);
         this.removals = new RemovalHandler(env, this, listener, validator);
         this.batches = new BatchPublishHandler(env, validator, counters, new BatchCallbacks());
-        this.messageScheduler = new MessageScheduler(env, store, scheduled -> proposeUnchanged(scheduled, Inbox.NONE));
+        this.messageScheduler =
+                new MessageScheduler(env, store, cron, scheduled -> proposeUnchanged(scheduled, Inbox.NONE));
         this.catchupReceiver = new StreamCatchupReceiver(env, this, channel);
         this.catchupSender = new StreamCatchupSender(env, store, channel);
         this.mapping = SubjectMapping.of(config.subjectTransform());

@@ -10,6 +10,7 @@ import wavetank.core.kernel.Scheduler;
 import wavetank.core.raft.LogLevel;
 import wavetank.core.raft.RaftHost;
 import wavetank.core.raft.RaftProfile;
+import wavetank.core.stream.schedule.CronEvaluator;
 
 /**
  * The services that the simulator provides to one server: timers, client messaging, Raft nodes and messaging to other
@@ -33,6 +34,9 @@ public interface ServerRuntime extends Scheduler, Outbox, RaftHost {
 
     /** Returns the codec for stream backups. */
     BackupFormat backupFormat();
+
+    /** Returns the evaluator for the cron expressions of message schedules. */
+    CronEvaluator cronEvaluator();
 
     ServerSockets sockets();
 

@@ -206,6 +206,7 @@ public final class StreamManager {
                 files.store(),
                 (peer, message) -> server.runtime()
                         .send(peer, new SystemMessage.Catchup(assignment.account(), assignment.name(), message)),
+                server.runtime().cronEvaluator(),
                 events);
         HostedStream hosted = new HostedStream(assignment, node, files, responded);
         replicas.add(hosted, limiter.quota(assignment.config().storage()));

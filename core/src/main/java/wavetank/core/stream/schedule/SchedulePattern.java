@@ -4,7 +4,6 @@ import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
-import java.time.ZonedDateTime;
 import java.time.format.DateTimeParseException;
 import java.util.Map;
 import java.util.Optional;
@@ -50,7 +49,7 @@ public final class SchedulePattern {
      * @param timeZone the zone of a cron expression, or empty for UTC; must be empty for a single time or an
      *     interval
      */
-    public static Optional<Instant> next(String pattern, String timeZone, Instant from) {
+    public static Optional<Instant> next(String pattern, String timeZone, Instant from, CronEvaluator cron) {
         if (!timeZone.isEmpty() && (pattern.startsWith(AT_PREFIX) || pattern.startsWith(EVERY_PREFIX))) {
             return Optional.empty();
         }
@@ -69,12 +68,12 @@ public final class SchedulePattern {
                     ? Optional.empty()
                     : Optional.of(Instant.ofEpochSecond(second, interval));
         }
-        Cron cron = Cron.parse(expandShorthand(pattern));
+
         ZoneId zone = timeZone.isEmpty() ? ZoneOffset.UTC : ZoneId.of(timeZone, ZONE_ALIASES);
-        ZonedDateTime next = cron == null ? null : cron.after(from.atZone(zone));
-        return Optional.ofNullable(next).map(ZonedDateTime::toInstant);
+        return cron.next(expandShorthand(pattern), from.atZone(zone));
     }
 
+    /** Returns whether the pattern fires only once. */
     public static boolean isOneShot(String pattern) {
         return pattern.startsWith(AT_PREFIX);
     }

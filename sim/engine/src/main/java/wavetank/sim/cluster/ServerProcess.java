@@ -20,10 +20,12 @@ import wavetank.core.raft.storage.RaftStorage;
 import wavetank.core.server.JetStreamServer;
 import wavetank.core.server.env.ServerRuntime;
 import wavetank.core.server.env.SystemMessage;
+import wavetank.core.stream.schedule.CronEvaluator;
 import wavetank.sim.backup.BackupArchive;
 import wavetank.sim.cluster.client.ConnectionRegistry;
 import wavetank.sim.cluster.client.SourceTrafficPublisher;
 import wavetank.sim.cluster.client.SubjectRouter;
+import wavetank.sim.cluster.cron.CronUtilsEvaluator;
 import wavetank.sim.cluster.host.Host;
 import wavetank.sim.cluster.host.ServiceTimes;
 import wavetank.sim.cluster.raft.GroupMember;
@@ -202,6 +204,11 @@ final class ServerProcess implements ServerRuntime {
     @Override
     public BackupFormat backupFormat() {
         return new BackupArchive();
+    }
+
+    @Override
+    public CronEvaluator cronEvaluator() {
+        return new CronUtilsEvaluator();
     }
 
     @Override

@@ -1,4 +1,4 @@
-package wavetank.core.stream.schedule;
+package wavetank.sim.cluster.cron;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,9 +8,12 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import wavetank.core.stream.schedule.CronEvaluator;
+import wavetank.core.stream.schedule.SchedulePattern;
 
 /** Tests the next occurrence of schedule patterns. 1 January 2026 is a Thursday. */
 final class SchedulePatternTest {
+    private static final CronEvaluator CRON = new CronUtilsEvaluator();
     private static final Instant NOW = Instant.parse("2026-01-01T12:34:56.789Z");
 
     @ParameterizedTest
@@ -25,13 +28,16 @@ final class SchedulePatternTest {
                 "57 34 12 * * * | 2026-01-01T12:34:57Z",
                 "56 34 12 * * * | 2026-01-02T12:34:56Z",
                 "0 */15 * * * * | 2026-01-01T12:45:00Z",
+                "0 0 0 23 * 1,* | 2026-01-23T00:00:00Z",
+                "0 */60 * * * * | 2026-01-01T13:00:00Z",
+                "0 0 5/24 * * * | 2026-01-02T05:00:00Z",
                 "0 0 5 * * Mon-Tue | 2026-01-05T05:00:00Z",
                 "0 0 0 13 * fri | 2026-01-02T00:00:00Z",
                 "0 0 0 29 feb ? | 2028-02-29T00:00:00Z",
                 "30 10/20 8,18 * * * | 2026-01-01T18:10:30Z"
             })
     void computesNextOccurrence(String pattern, Instant next) {
-        assertThat(SchedulePattern.next(pattern, "", NOW)).contains(next);
+        assertThat(SchedulePattern.next(pattern, "", NOW, CRON)).contains(next);
     }
 
     @ParameterizedTest
@@ -39,6 +45,10 @@ final class SchedulePatternTest {
             strings = {
                 "2026-01-01T13:00:00Z",
                 "@at tomorrow",
+                "0 /5 * * * *",
+                "0 0 0 * * 7",
+                "0 0 0 L * *",
+                "0 0 0 * * 1#2",
                 "@every 900ms",
                 "@every x1s",
                 "@sometimes",
@@ -49,7 +59,7 @@ final class SchedulePatternTest {
                 "0 0 0 30 2 *"
             })
     void rejectsInvalidPattern(String pattern) {
-        assertThat(SchedulePattern.next(pattern, "", NOW)).isEmpty();
+        assertThat(SchedulePattern.next(pattern, "", NOW, CRON)).isEmpty();
     }
 
     /** Includes the end of daylight saving time. An interval cannot have a time zone. */
@@ -62,6 +72,6 @@ final class SchedulePatternTest {
         "@every 1h, Europe/Berlin, 2026-01-01T12:00:00Z,"
     })
     void evaluatesPatternInTimeZone(String pattern, String zone, Instant from, @Nullable Instant next) {
-        assertThat(SchedulePattern.next(pattern, zone, from)).isEqualTo(Optional.ofNullable(next));
+        assertThat(SchedulePattern.next(pattern, zone, from, CRON)).isEqualTo(Optional.ofNullable(next));
     }
 }
