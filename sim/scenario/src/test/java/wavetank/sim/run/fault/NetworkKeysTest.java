@@ -23,7 +23,8 @@ final class NetworkKeysTest {
         assertThatThrownBy(() -> check("network: {client: {" + key + ": 0.1}, transport: datagram}"))
                 .isInstanceOf(ScenarioException.class)
                 .hasMessageStartingWith("wrong.yaml:3:")
-                .hasMessageEndingWith("clients: " + key + " is for links between servers: clients always speak tcp");
+                .hasMessageEndingWith(
+                        "clients: " + key + " applies only to links between servers; clients always use tcp");
     }
 
     @ParameterizedTest
