@@ -11,6 +11,7 @@ import org.openjdk.jmh.runner.RunnerException;
 /**
  * Prints a table of how costs scale with the number of groups, servers, peers and entries and with payload size, and
  * optionally writes it as an SVG chart. Filters select the curves whose names contain them.
+ *
  * <pre>
  * java -cp bench/target/benchmarks.jar wavetank.bench.ScalingReport [-quick | -busy] [FILTER...] [FILE.svg]
  * </pre>

@@ -9,6 +9,7 @@ import java.util.Locale;
 
 /**
  * Measures the median wall time from starting a command until its first report and until it exits.
+ *
  * <pre>
  * java -cp bench/target/benchmarks.jar wavetank.bench.StartupTimer RUNS COMMAND...
  * </pre>

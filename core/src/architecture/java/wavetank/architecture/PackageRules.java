@@ -28,7 +28,7 @@ public final class PackageRules {
      *     longest matching name wins
      */
     public static ArchRule layers(SortedMap<String, List<String>> allowed) {
-        return classes().should(new ArchCondition<>("use only the packages allowed to theirs") {
+        return classes().should(new ArchCondition<>("depend only on the layers allowed for them") {
             @Override
             public void check(JavaClass type, ConditionEvents events) {
                 String own = layerOf(type.getPackageName(), allowed);

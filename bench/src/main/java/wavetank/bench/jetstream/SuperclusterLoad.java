@@ -21,6 +21,7 @@ import wavetank.sim.scenario.file.ScenarioReader;
  * prints the wall and CPU time of each phase and the peak heap.
  *
  * <p>Target: one minute and 2 GiB.
+ *
  * <pre>
  * java -Xmx2g -XX:+UseSerialGC -cp bench/target/benchmarks.jar wavetank.bench.jetstream.SuperclusterLoad
  * </pre>

@@ -10,6 +10,7 @@ import java.util.Locale;
  *
  * <p>Both sizes alternate in one JVM, which cancels out JIT warm-up and machine load. The result is the median ratio of
  * thread CPU times. The parallel collector is recommended because it keeps related objects adjacent.
+ *
  * <pre>
  * java -Xms1g -Xmx1g -XX:+UseParallelGC -XX:+UseTransparentHugePages \
  * -cp bench/target/benchmarks.jar wavetank.bench.jetstream.TenfoldScalingReport

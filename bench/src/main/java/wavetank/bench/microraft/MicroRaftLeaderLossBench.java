@@ -10,8 +10,8 @@ import org.openjdk.jmh.annotations.OutputTimeUnit;
 import org.openjdk.jmh.annotations.Setup;
 
 /**
- * The MicroRaft baseline for {@link wavetank.bench.raft.LeaderLossBench}. It stops as soon as a new leader is elected, whereas the wavetank
- * benchmark also waits for the first commit.
+ * The MicroRaft baseline for {@link wavetank.bench.raft.LeaderLossBench}. It stops as soon as a new leader is elected,
+ * whereas the wavetank benchmark also waits for the first commit.
  */
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(NANOSECONDS)

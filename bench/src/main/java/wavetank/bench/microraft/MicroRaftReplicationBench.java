@@ -9,8 +9,8 @@ import wavetank.bench.support.BenchmarkDefaults;
 import wavetank.bench.support.RaftSimulations;
 
 /**
- * The MicroRaft baseline for {@link wavetank.bench.raft.ReplicationBench}: one entry per operation, from the proposal until all members
- * have applied it.
+ * The MicroRaft baseline for {@link wavetank.bench.raft.ReplicationBench}: one entry per operation, from the proposal
+ * until all members have applied it.
  */
 public class MicroRaftReplicationBench extends BenchmarkDefaults {
     private static final int BATCH = 64;

@@ -17,6 +17,7 @@ import wavetank.sim.cluster.RaftSimulationGroup;
 /**
  * Measures the heap used by a quiesced three-peer group and by a log entry, from JVM class histograms taken before and
  * after adding many of them.
+ *
  * <pre>
  * java -XX:+UseSerialGC -XX:MarkSweepDeadRatio=0 -cp bench/target/benchmarks.jar wavetank.bench.raft.HeapFootprint
  * </pre>

@@ -13,11 +13,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import wavetank.sim.serve.ServedCluster;
 
 /**
- * A client of {@link SoakRunner} that repeatedly connects to a random server and picks a random behavior for each connection.
+ * A client of {@link SoakRunner} that repeatedly connects to a random server and picks a random behavior for each
+ * connection.
  */
 final class SoakClient {
-    private static final String LOGIN = "CONNECT"
-            + " {\"user\":\"app\",\"pass\":\"app\",\"verbose\":false,\"protocol\":1,\"headers\":true,\"no_responders\":true}\r\nPING\r\n";
+    private static final String LOGIN = "CONNECT" + " {\"user\":\"app\",\"pass\":\"app\",\"verbose\":false,"
+            + "\"protocol\":1,\"headers\":true,\"no_responders\":true}\r\nPING\r\n";
     private static final String PULL = "{\"batch\":5,\"expires\":1000000000}";
     private static final int SUBJECTS = 50;
     private static final int TIMEOUT_MILLIS = 2_000;
@@ -123,7 +124,7 @@ final class SoakClient {
         return switch (random.nextInt(8)) {
             case 0 -> "PUB $JS.API.STREAM.INFO.SOAK " + inbox + "i 0\r\n\r\n";
             case 1 -> "PUB $JS.API.CONSUMER.MSG.NEXT.SOAK.C " + inbox + "n " + PULL.length() + "\r\n" + PULL + "\r\n";
-            case 2 -> "PUB talk " + inbox + "t 2\r\nhi\r\n";
+            case 2 -> "PUB core " + inbox + "t 2\r\nhi\r\n";
             case 3 -> "UNSUB 2\r\nSUB " + randomSubject() + " 2\r\n";
             default -> "PUB soak." + random.nextInt(SUBJECTS) + " " + inbox + "a 64\r\n" + "x".repeat(64) + "\r\n";
         };

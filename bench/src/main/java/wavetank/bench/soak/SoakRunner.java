@@ -14,6 +14,7 @@ import wavetank.sim.serve.SessionRecording;
 /**
  * Soak test of a served cluster. Well-behaved and misbehaving clients run while servers are killed, stopped, paused and
  * isolated. It prints the live heap and the slowest control command ten times, and fails if the heap keeps growing.
+ *
  * <pre>
  * java -cp bench/target/benchmarks.jar wavetank.bench.soak.SoakRunner SECONDS CLIENTS SPEED SEED [replay]
  * </pre>

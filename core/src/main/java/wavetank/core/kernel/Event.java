@@ -5,16 +5,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * An element of the simulator's event queue, linked intrusively through {@link #next}.
  *
- * <p>Events run in order of {@link #time}, {@link #schedulingOrder}, {@link #group} and insertion. The order between groups
- * therefore depends only on the events' fields, and an event that is inserted late still gets its original position.
+ * <p>Events run in order of {@link #time}, {@link #schedulingOrder}, {@link #group} and insertion. The order between
+ * groups therefore depends only on the events' fields, and an event that is inserted late still gets its original
+ * position.
  */
 public abstract class Event {
     /** The group number of events that belong to no group. They run last among otherwise equal events. */
     public static final int NO_GROUP = Integer.MAX_VALUE;
 
     /**
-     * An offset in µs that exceeds the length of any run. Subtracting it from {@link #schedulingOrder} moves an event ahead of
-     * others that are due at the same time.
+     * An offset in µs that exceeds the length of any run. Subtracting it from {@link #schedulingOrder} moves an event
+     * ahead of others that are due at the same time.
      */
     public static final long PRIORITY_BOOST = 1L << 61;
 

@@ -49,7 +49,7 @@ public final class NameHash {
         try {
             return (MessageDigest) SHA_256.clone();
         } catch (CloneNotSupportedException e) {
-            throw new AssertionError("a digest of the platform can be copied", e);
+            throw new AssertionError("the SHA-256 provider does not support cloning", e);
         }
     }
 
@@ -57,7 +57,7 @@ public final class NameHash {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
-            throw new AssertionError("every Java platform has SHA-256", e);
+            throw new AssertionError("SHA-256 is not available", e);
         }
     }
 }

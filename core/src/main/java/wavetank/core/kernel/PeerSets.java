@@ -1,6 +1,8 @@
 package wavetank.core.kernel;
 
-/** Helpers for peer sets. A peer is a server index from 0 to 63, and a peer set is a {@code long} with one bit per peer. */
+/**
+ * Helpers for peer sets. A peer is a server index from 0 to 63, and a peer set is a {@code long} with one bit per peer.
+ */
 public final class PeerSets {
     /** The peer index that means no peer, no leader or no vote. */
     public static final int NO_PEER = -1;

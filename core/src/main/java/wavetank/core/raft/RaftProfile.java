@@ -12,7 +12,7 @@ package wavetank.core.raft;
  *   <tr><td>Membership changes</td><td>one at a time</td><td>concurrent</td><td>Raft dissertation §4.1</td></tr>
  *   <tr><td>Assigned peer set</td><td>applied at once</td><td>applied at once</td><td>reached through the log</td></tr>
  *   <tr><td>Overrun protection</td><td>yes</td><td>no</td><td>no</td></tr>
- *   <tr><td>Vote after log loss</td><td>counts if unanimous</td><td>counts if unanimous</td><td>after recovery</td></tr>
+ *   <tr><td>Vote after log loss counts</td><td>if unanimous</td><td>if unanimous</td><td>after recovery</td></tr>
  *   <tr><td>Log syncs</td><td>periodic</td><td>periodic</td><td>every write</td></tr>
  *   <tr><td>Delete of a future sequence</td><td>logged</td><td>logged</td><td>rejected</td></tr>
  *   <tr><td>Message reads</td><td>may be stale</td><td>may be stale</td><td>confirmed through the log</td></tr>
@@ -64,7 +64,9 @@ public final class RaftProfile {
         return this == V2_12_1;
     }
 
-    /** Returns whether a node with too large a backlog drops entries or steps down (NATS {@code pauseQuorumThreshold}). */
+    /**
+     * Returns whether a node with too large a backlog drops entries or steps down (NATS {@code pauseQuorumThreshold}).
+     */
     public boolean protectsFromOverrun() {
         return this == V2_14_5;
     }

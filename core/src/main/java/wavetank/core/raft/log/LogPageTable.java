@@ -40,7 +40,9 @@ final class LogPageTable {
         return true;
     }
 
-    /** Appends a page with the entries that start at {@code slot}, reusing a free page of {@code donor} if it has one. */
+    /**
+     * Appends a page with the entries that start at {@code slot}, reusing a free page of {@code donor} if it has one.
+     */
     void add(LogPageTable donor, long index, @Nullable EntryBatch[] slots, @Nullable CommitOffsets offsets, int slot) {
         LogPage page = donor.hasFreePage() ? donor.freePages.pop() : new LogPage();
         page.write(LogPage.positionOf(index), slots, offsets, slot);

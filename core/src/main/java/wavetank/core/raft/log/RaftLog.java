@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  * term and the commit index that was sent with it. An empty log remembers the index from which it continues.
  *
  * <p>Batches are shared between members and terms are run-length encoded. Recent entries are kept in a private slot
- * array; older ones move to pages that the logs of a group share (see {@link #moveToPages}). Byte counts are those that the
- * NATS store would report.
+ * array; older ones move to pages that the logs of a group share (see {@link #moveToPages}). Byte counts are those that
+ * the NATS store would report.
  */
 public final class RaftLog {
     /** The owner of a log whose pages other replicas may share. */
@@ -121,7 +121,7 @@ public final class RaftLog {
 
     private long olderTerm(long index) {
         if (olderRuns == null) {
-            throw new AssertionError("no term kept for index " + index);
+            throw new AssertionError("no term stored for index " + index);
         }
         return olderRuns.termAt(index);
     }
@@ -175,7 +175,7 @@ public final class RaftLog {
     }
 
     private String gapMessage(long prevIndex) {
-        return prevIndex + " does not continue " + this;
+        return prevIndex + " is not the last index of " + this;
     }
 
     private void put(int slot, @Nullable EntryBatch entries, long commitOffset) {

@@ -46,7 +46,7 @@ final class TermRuns {
                 return runs[run * STRIDE + 1];
             }
         }
-        throw new AssertionError("no term run holds index " + index);
+        throw new AssertionError("no term run covers index " + index);
     }
 
     /**

@@ -61,7 +61,10 @@ final class AppendEntryHandler {
 
     // ---- sender and term checks
 
-    /** Makes a leader or candidate follow a leader of an equal or higher term. Returns false if the entry must be dropped. */
+    /**
+     * Makes a leader or candidate follow a leader of an equal or higher term. Returns false if the entry must be
+     * dropped.
+     */
     private static boolean yieldToLeader(RaftState node, long now, int sender, long leaderTerm, RaftEffects out) {
         if (leaderTerm < node.term()) {
             if (node.role() == Role.LEADER) {
@@ -159,8 +162,8 @@ final class AppendEntryHandler {
     // ---- accepting an entry
 
     /**
-     * Stores the entry, updates the commit index and acknowledges a live entry. Catch-up entries must not count towards a
-     * quorum.
+     * Stores the entry, updates the commit index and acknowledges a live entry. Catch-up entries must not count towards
+     * a quorum.
      */
     private static void accept(RaftState node, long now, Message message, boolean live, RaftEffects out) {
         EntryBatch entries = message.batch();
@@ -183,8 +186,8 @@ final class AppendEntryHandler {
     }
 
     /**
-     * Acknowledges the last index. A node that is recovering from log loss acknowledges index 0, which only shows that it
-     * is alive.
+     * Acknowledges the last index. A node that is recovering from log loss acknowledges index 0, which only shows that
+     * it is alive.
      */
     private static void acknowledge(RaftState node, int leader, RaftEffects out) {
         if (node.role() != Role.CLOSED) {

@@ -16,9 +16,9 @@ import wavetank.core.raft.storage.RaftSnapshot;
 /**
  * Sends missing entries to followers that request a catch-up (NATS {@code catchupFollower}, {@code runCatchup}).
  *
- * <p>A catch-up is sent in bursts of 2 MiB up to a fixed last index. The follower does not acknowledge catch-up entries,
- * so a larger gap takes several rounds: the leader sends one burst and times out after 2 s, and the follower requests a
- * new catch-up.
+ * <p>A catch-up is sent in bursts of 2 MiB up to a fixed last index. The follower does not acknowledge catch-up
+ * entries, so a larger gap takes several rounds: the leader sends one burst and times out after 2 s, and the follower
+ * requests a new catch-up.
  */
 final class CatchupHandler {
     private CatchupHandler() {}
@@ -45,7 +45,9 @@ final class CatchupHandler {
         }
     }
 
-    /** Cancels the peer's previous catch-up. As in NATS, it counts as finished if the log has grown since it started. */
+    /**
+     * Cancels the peer's previous catch-up. As in NATS, it counts as finished if the log has grown since it started.
+     */
     private static void cancel(RaftState node, long now, int peer, RaftEffects out) {
         CatchupSession session = node.leaderState.findCatchup(peer);
         if (session == null) {
@@ -128,8 +130,8 @@ final class CatchupHandler {
     }
 
     /**
-     * Ends a catch-up, whether it completed or timed out. As in NATS, a non-member is then proposed for addition even if
-     * it was removed earlier.
+     * Ends a catch-up, whether it completed or timed out. As in NATS, a non-member is then proposed for addition even
+     * if it was removed earlier.
      */
     private static void finish(RaftState node, long now, CatchupSession session, RaftEffects out) {
         node.leaderState.endCatchup(session);

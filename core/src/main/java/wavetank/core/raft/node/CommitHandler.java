@@ -131,7 +131,10 @@ final class CommitHandler {
         }
     }
 
-    /** Pauses the node and rewinds it to its snapshot (NATS {@code DrainAndReplaySnapshot}). Returns false if there is none. */
+    /**
+     * Pauses the node and rewinds it to its snapshot (NATS {@code DrainAndReplaySnapshot}). Returns false if there is
+     * none.
+     */
     static boolean rewindToSnapshot(RaftState node, long now, RaftEffects out) {
         RaftSnapshot snapshot = node.storage.readableSnapshot();
         if (snapshot == null || node.role() == Role.CLOSED) {

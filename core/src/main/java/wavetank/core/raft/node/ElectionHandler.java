@@ -69,8 +69,8 @@ final class ElectionHandler {
     // ---- campaigning
 
     /**
-     * Starts a new term as candidate (NATS {@code switchToCandidate}). Returns false if the node cannot campaign yet, in
-     * which case it retries later, or if it cannot persist the term.
+     * Starts a new term as candidate (NATS {@code switchToCandidate}). Returns false if the node cannot campaign yet,
+     * in which case it retries later, or if it cannot persist the term.
      */
     private static boolean tryBecomeCandidate(RaftState node, long now, RaftEffects out) {
         if (node.isObserver() || node.isPaused() || node.processed() < node.commit()) {

@@ -52,7 +52,10 @@ final class MembershipHandler {
         return result;
     }
 
-    /** Handles a removal forwarded by a follower (NATS {@code handleForwardedRemovePeerProposal}). Errors are not reported. */
+    /**
+     * Handles a removal forwarded by a follower (NATS {@code handleForwardedRemovePeerProposal}). Errors are not
+     * reported.
+     */
     static void onRemovePeer(RaftState node, long now, Message request, RaftEffects out) {
         if (node.isLeader()) {
             proposeRemove(node, now, (int) request.index, out);
@@ -62,8 +65,8 @@ final class MembershipHandler {
     // ---- discovery
 
     /**
-     * Records a response from a peer (NATS {@code trackPeer}). Returns whether the sender is a non-member that the leader
-     * should add.
+     * Records a response from a peer (NATS {@code trackPeer}). Returns whether the sender is a non-member that the
+     * leader should add.
      */
     static boolean trackPeer(RaftState node, long now, Message response) {
         if (node.members.contains(response.from)) {

@@ -36,8 +36,8 @@ final class NodeRecovery {
     }
 
     /**
-     * Handles a corrupt snapshot according to the profile (NATS {@code loadLastSnapshot}). Returns false if the node must
-     * not start.
+     * Handles a corrupt snapshot according to the profile (NATS {@code loadLastSnapshot}). Returns false if the node
+     * must not start.
      */
     private static boolean handleCorruptSnapshot(RaftState node, RaftEffects out) {
         out.log(LogLevel.WARN, "Snapshot corrupt, checksums did not match");

@@ -165,7 +165,9 @@ final class QuiescedNode {
         return snapshot == null ? 0 : snapshot.index();
     }
 
-    /** Returns the last contact with {@code peer}: a skipped heartbeat or response, or a message from before quiescence. */
+    /**
+     * Returns the last contact with {@code peer}: a skipped heartbeat or response, or a message from before quiescence.
+     */
     long lastContact(int peer, SkippedHeartbeats heartbeats) {
         if (heartbeats.receivesFrom(peer)) {
             return heartbeats.lastReceivedFrom(peer);

@@ -10,8 +10,8 @@ import wavetank.core.raft.log.EntryBatch;
  *
  * <p>A group is idle when the leader only sends heartbeats and the followers only respond to them. The host may then
  * stop simulating those messages: each {@link HostedNode} keeps a compact copy of its state and derives the effect of
- * the skipped heartbeats from {@link SkippedHeartbeats}. Every field that a heartbeat or its response changes must be restored in
- * {@link QuiescedNode#wake}.
+ * the skipped heartbeats from {@link SkippedHeartbeats}. Every field that a heartbeat or its response changes must be
+ * restored in {@link QuiescedNode#wake}.
  */
 public final class Quiescence {
     private Quiescence() {}

@@ -117,7 +117,9 @@ public abstract class RaftState implements RaftView {
         }
     }
 
-    /** Starts the next term as a candidate (NATS {@code switchToCandidate}). Returns false if it cannot be persisted. */
+    /**
+     * Starts the next term as a candidate (NATS {@code switchToCandidate}). Returns false if it cannot be persisted.
+     */
     boolean becomeCandidate(long now, RaftEffects out) {
         adoptTerm(term + 1);
         overrun.resumeQuorum();

@@ -24,7 +24,9 @@ final class Replicator {
         proposals.clear();
     }
 
-    /** Stores the entries and broadcasts them (NATS {@code sendAppendEntryLocked}). Returns false if the write fails. */
+    /**
+     * Stores the entries and broadcasts them (NATS {@code sendAppendEntryLocked}). Returns false if the write fails.
+     */
     static boolean append(RaftState node, long now, EntryBatch entries, RaftEffects out) {
         long prevTerm = node.lastTerm();
         long prevIndex = node.lastIndex();

@@ -8,6 +8,8 @@ public interface SkippedHeartbeats {
     /** Returns whether this node receives heartbeats or heartbeat responses from {@code peer}. */
     boolean receivesFrom(int peer);
 
-    /** Returns the arrival time of the last heartbeat or response from a peer for which {@link #receivesFrom} is true. */
+    /**
+     * Returns the arrival time of the last heartbeat or response from a peer for which {@link #receivesFrom} is true.
+     */
     long lastReceivedFrom(int peer);
 }

@@ -21,7 +21,10 @@ final class SnapshotHandler {
         return latest == null && applied > 1;
     }
 
-    /** Takes a snapshot at the applied index (NATS {@code CreateSnapshotCheckpoint}). Unlike in NATS, the write takes no time. */
+    /**
+     * Takes a snapshot at the applied index (NATS {@code CreateSnapshotCheckpoint}). Unlike in NATS, the write takes no
+     * time.
+     */
     static SnapshotResult take(RaftState node, StateSnapshot state, boolean forced, RaftEffects out) {
         if (node.role() == Role.CLOSED) {
             return SnapshotResult.CLOSED;
@@ -58,8 +61,8 @@ final class SnapshotHandler {
     // ---- snapshots received as log entries
 
     /**
-     * Schedules the installation of a committed snapshot entry on a node that has no snapshot (NATS {@code applyCommit}).
-     * Installation waits until the entry is processed, so that earlier entries stay readable.
+     * Schedules the installation of a committed snapshot entry on a node that has no snapshot (NATS
+     * {@code applyCommit}). Installation waits until the entry is processed, so that earlier entries stay readable.
      */
     static void scheduleInstall(RaftState node, long entryIndex) {
         if (node.storage.snapshot() == null && node.log.commitAt(entryIndex) > 0) {
@@ -92,7 +95,10 @@ final class SnapshotHandler {
                 && entries.entry(1) instanceof Entry.PeerState;
     }
 
-    /** Installs a snapshot that replaces all local state up to the message's previous index (NATS {@code processAppendEntry}). */
+    /**
+     * Installs a snapshot that replaces all local state up to the message's previous index (NATS
+     * {@code processAppendEntry}).
+     */
     static void installFromLeader(RaftState node, long now, Message message, RaftEffects out) {
         Entry.Snapshot received = (Entry.Snapshot) message.batch().entry(0);
         Entry.PeerState peerState = (Entry.PeerState) message.batch().entry(1);

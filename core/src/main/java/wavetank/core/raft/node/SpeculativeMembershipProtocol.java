@@ -11,6 +11,7 @@ import wavetank.core.raft.log.EntryBatch;
  * when appended, is persisted when committed and is reverted when truncated.
  *
  * <p>This class reproduces three known defects:
+ *
  * <ul>
  *   <li>Committing an older peer state entry reverts the pending change.
  *   <li>Committing any change clears the pending change, even a later one.

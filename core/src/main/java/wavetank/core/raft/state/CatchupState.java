@@ -75,7 +75,10 @@ public final class CatchupState {
         return active && sentTo == inbox;
     }
 
-    /** Returns whether the node listens on an inbox. It still does after a catch-up completes, but not after one is cancelled. */
+    /**
+     * Returns whether the node listens on an inbox. It still does after a catch-up completes, but not after one is
+     * cancelled.
+     */
     public boolean acceptsInbox(long sentTo) {
         return sentTo == completedInbox || isActiveInbox(sentTo);
     }

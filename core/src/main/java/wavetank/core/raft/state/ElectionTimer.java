@@ -66,7 +66,7 @@ public final class ElectionTimer {
         return encodedDeadline;
     }
 
-    /** Returns whether the timer fires before {@code time}. Draws the timeout only if the answer depends on it. */
+    /** Returns whether the timer fires before {@code time}. Draws the timeout only if necessary. */
     public boolean firesBefore(long time) {
         return (isTimeoutDrawn() || resetTime() + timings.electionMin() < time) && deadline() < time;
     }
@@ -76,7 +76,10 @@ public final class ElectionTimer {
         return deadlineIfResetAt(resetAt, timings, random, group, self);
     }
 
-    /** Returns the deadline that a reset at {@code resetAt} produces on a given member (NATS {@code randElectionTimeout}). */
+    /**
+     * Returns the deadline that a reset at {@code resetAt} produces on a given member (NATS
+     * {@code randElectionTimeout}).
+     */
     public static long deadlineIfResetAt(long resetAt, RaftTimings timings, RandomSource random, int group, int self) {
         long spread = timings.electionMax() - timings.electionMin();
         return resetAt

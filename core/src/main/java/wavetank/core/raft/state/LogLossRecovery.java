@@ -40,7 +40,10 @@ public final class LogLossRecovery {
         this.joining = joining;
     }
 
-    /** Advances recovery after the node accepted a live entry that follows {@code prevIndex}. Returns whether it is complete. */
+    /**
+     * Advances recovery after the node accepted a live entry that follows {@code prevIndex}. Returns whether it is
+     * complete.
+     */
     public boolean onLiveEntry(RaftView node, long now, long prevIndex) {
         if (prevIndex == 0 && !joining) {
             return true; // the group's log starts with this entry, so nothing was lost

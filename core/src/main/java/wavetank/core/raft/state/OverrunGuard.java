@@ -19,7 +19,9 @@ public final class OverrunGuard {
         return quorumPaused;
     }
 
-    /** Returns whether a backlog of that many entries overruns the node. The limit is lower while the quorum is paused. */
+    /**
+     * Returns whether a backlog of that many entries overruns the node. The limit is lower while the quorum is paused.
+     */
     public boolean isOverrun(long backlog) {
         return backlog > (quorumPaused ? RESUME_THRESHOLD : PAUSE_THRESHOLD);
     }

@@ -50,7 +50,7 @@ public sealed interface FileCorruption {
      * @throws IllegalArgumentException if this kind of corruption applies only to record files
      */
     default byte[] apply(byte[] file, DoubleSupplier random) {
-        throw new IllegalArgumentException(this + " of a file without records");
+        throw new IllegalArgumentException(this + " applies only to files with records");
     }
 
     /** Returns whether only the last file of a sequence of files is affected. */

@@ -11,11 +11,10 @@ import wavetank.core.raft.log.RaftLog;
  * server creates a new node from it.
  *
  * <p>Nodes see the log as the page cache has it, and this class also tracks which writes are durable (see
- * {@link #setSyncSchedule}). Killing the process loses nothing, while {@link #powerOff} can lose unsynced writes. The owner
- * injects all other disk faults through this class.
+ * {@link #setSyncSchedule}). Killing the process loses nothing, while {@link #powerOff} can lose unsynced writes. The
+ * owner injects all other disk faults through this class.
  */
 public final class RaftStorage implements RaftLog.Owner {
-
     private long term;
     private byte vote = NO_PEER;
     private long peers;

@@ -93,6 +93,15 @@ class FileCorruptionTest {
     }
 
     @Test
+    void tornEntryIsTruncatedOnStart() {
+        NodeFixture fixture = new NodeFixture().log(1, 1, 1, 1);
+        fixture.storage.powerOff(1, UnsyncedWritePolicy.TORN, -1L);
+        assertThat(fixture.storage.lastIndex()).isEqualTo(3);
+        fixture.started();
+        assertThat(fixture.node().lastIndex()).isEqualTo(2);
+    }
+
+    @Test
     void rewrittenEntryIsReadable() {
         NodeFixture fixture = new NodeFixture().log(0, 1, 1, 1, 1);
         fixture.storage.corruptLog(new FileCorruption.TornTail(), HALF);

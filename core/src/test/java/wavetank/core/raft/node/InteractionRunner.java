@@ -8,7 +8,8 @@ import java.util.List;
  * Runs an interaction script. A script consists of blocks, each with commands, a {@code ----} line, the expected output
  * and a blank line. Lines that start with {@code #} are comments.
  *
- * <p>The commands are defined in {@link GroupScriptCommands}, {@link NetworkScriptCommands}, {@link DiskScriptCommands} and {@link InspectionScriptCommands}.
+ * <p>The commands are defined in {@link GroupScriptCommands}, {@link NetworkScriptCommands}, {@link DiskScriptCommands}
+ * and {@link InspectionScriptCommands}.
  */
 final class InteractionRunner {
     private static final String SEPARATOR = "----";

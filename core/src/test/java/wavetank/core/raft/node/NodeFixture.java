@@ -22,12 +22,12 @@ import wavetank.core.raft.storage.RaftStorage;
  * <p>The election timeout is always 4 s. Committed entries are applied immediately unless {@link #holdApplies} was
  * called.
  */
-public final class NodeFixture {
+final class NodeFixture {
     static final int SELF = 1;
     private static final RaftTimings FIXED = new RaftTimings(
             4 * Micros.SECOND, 4 * Micros.SECOND + 1, Micros.SECOND, 10 * Micros.SECOND, 10 * Micros.SECOND);
 
-    public final RaftStorage storage = RaftStorage.bootstrap(0b111, 3);
+    final RaftStorage storage = RaftStorage.bootstrap(0b111, 3);
     private final RecordingEffects recorder = new RecordingEffects(storage);
     private RaftProfile profile = RaftProfile.V2_14_5;
     private boolean recovering;
@@ -51,7 +51,7 @@ public final class NodeFixture {
     }
 
     /** Appends entries e1, e2, ... with the given terms. The last one carries the commit index {@code commit}. */
-    public NodeFixture log(long commit, long... terms) {
+    NodeFixture log(long commit, long... terms) {
         long prevTerm = storage.snapshot() == null ? 0 : storage.snapshot().term();
         long index = storage.snapshotIndex();
         for (int i = 0; i < terms.length; i++) {
@@ -114,7 +114,7 @@ public final class NodeFixture {
 
     // ---- starting the node
 
-    public NodeFixture started() {
+    NodeFixture started() {
         node = newNode();
         recorder.attach(node);
         node.start(now, recorder);
@@ -211,7 +211,7 @@ public final class NodeFixture {
 
     // ---- results
 
-    public RaftNode node() {
+    RaftNode node() {
         return node;
     }
 

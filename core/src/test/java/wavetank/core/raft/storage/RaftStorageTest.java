@@ -12,7 +12,6 @@ import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
 import org.junit.jupiter.api.Test;
 import wavetank.core.raft.TestOperation;
-import wavetank.core.raft.node.NodeFixture;
 
 /** Tests which log entries survive a power failure. */
 class RaftStorageTest {
@@ -114,15 +113,6 @@ class RaftStorageTest {
         storage.powerOff(2, UnsyncedWritePolicy.LOSE, 0);
         assertThat(storage.lastIndex()).isZero();
         assertThat(List.of(storage.term(), (long) storage.vote())).containsExactly(7L, 2L);
-    }
-
-    @Test
-    void tornEntryIsTruncatedOnStart() {
-        NodeFixture fixture = new NodeFixture().log(1, 1, 1, 1);
-        fixture.storage.powerOff(1, UnsyncedWritePolicy.TORN, -1L);
-        assertThat(fixture.storage.lastIndex()).isEqualTo(3);
-        fixture.started();
-        assertThat(fixture.node().lastIndex()).isEqualTo(2);
     }
 
     @Test
