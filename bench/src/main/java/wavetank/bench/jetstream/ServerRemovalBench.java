@@ -82,7 +82,7 @@ public class ServerRemovalBench extends BenchmarkDefaults {
 
     private ServerInspector leader() {
         for (SimServer server : cluster.simulated().servers()) {
-            ServerInspector insight = server.insightOrNull();
+            ServerInspector insight = server.inspectorOrNull();
             if (insight != null && insight.isMetaLeader()) {
                 return insight;
             }
@@ -98,7 +98,7 @@ public class ServerRemovalBench extends BenchmarkDefaults {
     private SimServer mostLoadedServer() {
         SimServer mostLoaded = null;
         for (SimServer server : cluster.simulated().servers()) {
-            ServerInspector insight = server.insightOrNull();
+            ServerInspector insight = server.inspectorOrNull();
             boolean excluded = server.index() == 0 || insight == null || insight.isMetaLeader();
             boolean moreLoaded = mostLoaded == null
                     || assignments().streamsOn(server.index()) > assignments().streamsOn(mostLoaded.index());
@@ -116,7 +116,7 @@ public class ServerRemovalBench extends BenchmarkDefaults {
         MetaState state = assignments();
         boolean isMoved = state.streamsOn(victim.index()) == 0;
         for (SimServer server : cluster.simulated().servers()) {
-            ServerInspector insight = server.insightOrNull();
+            ServerInspector insight = server.inspectorOrNull();
             if (server != victim && insight != null) {
                 isMoved &= insight.streams().size() == state.streamsOn(server.index())
                         && insight.streams().stream().allMatch(ServerRemovalBench::hasLeader);

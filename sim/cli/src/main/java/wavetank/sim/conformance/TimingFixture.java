@@ -107,7 +107,7 @@ final class TimingFixture {
 
     private boolean isMetaComplete() {
         SimServer leader = metaLeader();
-        ServerInspector insight = leader == null ? null : leader.insightOrNull();
+        ServerInspector insight = leader == null ? null : leader.inspectorOrNull();
         RaftView meta = insight == null ? null : insight.meta();
         int servers = cluster.servers().size();
         return meta != null && Long.bitCount(meta.peers()) == servers && meta.clusterSize() == servers;
@@ -149,7 +149,7 @@ final class TimingFixture {
     }
 
     static RaftView streamView(SimServer server) {
-        ServerInspector insight = server.insightOrNull();
+        ServerInspector insight = server.inspectorOrNull();
         StreamNode node = insight == null ? null : insight.stream(ACCOUNT, STREAM);
         RaftMember member = node == null ? null : node.memberOrNull();
         if (member == null) {
@@ -172,7 +172,7 @@ final class TimingFixture {
     /** Returns the first server that considers itself leader, or null. This may be a paused, stale leader. */
     private @Nullable SimServer findLeader(LeaderPredicate isLeader) {
         for (SimServer server : cluster.servers()) {
-            ServerInspector insight = server.insightOrNull();
+            ServerInspector insight = server.inspectorOrNull();
             if (insight != null && isLeader.test(insight)) {
                 return server;
             }
@@ -214,7 +214,7 @@ final class TimingFixture {
         SimServer leader = requireLeader(streamLeader());
         List<SimServer> followers = new ArrayList<>();
         for (SimServer server : cluster.servers()) {
-            ServerInspector insight = server.insightOrNull();
+            ServerInspector insight = server.inspectorOrNull();
             if (server != leader && insight != null && insight.stream(ACCOUNT, STREAM) != null) {
                 followers.add(server);
             }

@@ -15,7 +15,7 @@ import wavetank.sim.cluster.host.ServiceTimes;
 import wavetank.sim.cluster.raft.MultiRaftRuntime;
 
 /**
- * Lifecycle of the server processes: starting, connecting, pausing and ending them, and the effects on their peers and
+ * Lifecycle of the server processes: starting, pausing and ending them, and the effects on their peers and
  * clients.
  */
 final class ProcessManager {

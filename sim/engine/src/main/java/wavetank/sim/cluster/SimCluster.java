@@ -166,11 +166,6 @@ public final class SimCluster {
         return runtime.digest();
     }
 
-    /** Returns the number of Raft messages delivered so far. */
-    public long raftMessageCount() {
-        return runtime.messageCount();
-    }
-
     /** Sets whether idle groups may be quiesced. This affects only the speed of the simulation. */
     public void skipHeartbeats(boolean skip) {
         runtime.setSkipHeartbeats(skip);
@@ -300,7 +295,7 @@ public final class SimCluster {
     /** Returns whether every server has a status report from every server, which placement requires. */
     public boolean haveAllServersReported() {
         for (SimServer server : servers) {
-            ServerInspector inspector = server.insightOrNull();
+            ServerInspector inspector = server.inspectorOrNull();
             for (SimServer other : servers) {
                 if (inspector == null || !inspector.hasStatsFor(other.index())) {
                     return false;

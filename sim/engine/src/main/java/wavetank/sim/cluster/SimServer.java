@@ -82,7 +82,7 @@ public final class SimServer extends Host {
     }
 
     /** Returns a read-only view of the server process, or null if it is stopped or paused. */
-    public @Nullable ServerInspector insightOrNull() {
+    public @Nullable ServerInspector inspectorOrNull() {
         JetStreamServer running = isPaused() ? null : serverOrNull();
         return running == null ? null : running.inspector();
     }

@@ -88,7 +88,10 @@ public final class EventLoop {
         enqueue(event);
     }
 
-    /** Schedules the event in the position it would have if it had been scheduled at the earlier time {@code scheduledAt}. */
+    /**
+     * Schedules the event in the position it would have if it had been scheduled at the earlier time
+     * {@code scheduledAt}.
+     */
     public void scheduleAsOf(long scheduledAt, Event event) {
         assert scheduledAt <= now : scheduledAt + " is after the current time " + now;
         event.schedulingOrder = scheduledAt;
@@ -145,8 +148,8 @@ public final class EventLoop {
     }
 
     /**
-     * Runs events until {@code condition} is true or {@code time} is reached. The condition is checked after every event,
-     * and no event is skipped.
+     * Runs events until {@code condition} is true or {@code time} is reached. The condition is checked after every
+     * event, and no event is skipped.
      *
      * @return whether the condition became true
      */

@@ -47,9 +47,9 @@ final class ClosedConnectionTest {
     }
 
     private StreamNode orders(SimServer server) {
-        ServerInspector insight =
+        ServerInspector inspector =
                 Objects.requireNonNull(server.serverOrNull(), server.name()).inspector();
-        return Objects.requireNonNull(insight.stream("APP", "ORDERS"), server.name());
+        return Objects.requireNonNull(inspector.stream("APP", "ORDERS"), server.name());
     }
 
     private SimServer leader() {

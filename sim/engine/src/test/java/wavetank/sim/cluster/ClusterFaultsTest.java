@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import wavetank.core.api.common.Headers;
 import wavetank.core.api.common.Payload;
+import wavetank.core.raft.storage.UnsyncedWritePolicy;
 import wavetank.core.server.ServerInspector;
 import wavetank.core.stream.StreamNode;
 import wavetank.sim.cluster.client.ResponseListener;
@@ -81,16 +82,16 @@ final class ClusterFaultsTest {
         return "{\"stream\":\"ORDERS\",\"seq\":" + seq + "}";
     }
 
-    private static ServerInspector insight(SimServer server) {
+    private static ServerInspector inspector(SimServer server) {
         return Objects.requireNonNull(server.serverOrNull(), server.name()).inspector();
     }
 
     private static StreamNode orders(SimServer server) {
-        return Objects.requireNonNull(insight(server).stream("APP", "ORDERS"), server.name());
+        return Objects.requireNonNull(inspector(server).stream("APP", "ORDERS"), server.name());
     }
 
     private boolean hasReplica(SimServer server) {
-        return server.isRunning() && insight(server).stream("APP", "ORDERS") != null;
+        return server.isRunning() && inspector(server).stream("APP", "ORDERS") != null;
     }
 
     private List<SimServer> replicas() {
@@ -122,13 +123,13 @@ final class ClusterFaultsTest {
 
     private SimServer metaLeader() {
         return cluster.servers().stream()
-                .filter(s -> s.isRunning() && insight(s).isMetaLeader())
+                .filter(s -> s.isRunning() && inspector(s).isMetaLeader())
                 .findFirst()
                 .orElseThrow();
     }
 
     private boolean isOffline(SimServer server) {
-        return insight(metaLeader()).considersOffline(server.index());
+        return inspector(metaLeader()).considersOffline(server.index());
     }
 
     private SimServer followerThatIsNotMetaLeader() {
@@ -150,7 +151,7 @@ final class ClusterFaultsTest {
         assertThat(victim.isRunning()).isFalse();
         assertThat(lost.isConnected()).isFalse();
         long killed = cluster.now();
-        await("offline at last", 250 * SECOND, () -> isOffline(victim));
+        await("reported offline", 250 * SECOND, () -> isOffline(victim));
         assertThat(cluster.now() - killed).isBetween(150 * SECOND, 240 * SECOND);
     }
 
@@ -177,6 +178,34 @@ final class ClusterFaultsTest {
         SimServer victim = leader();
         cluster.stop(victim);
         await("another leader", SECOND, () -> leaders().stream().anyMatch(s -> s != victim));
+    }
+
+    @Test
+    void poweredOffServerForwardsNoResponse() {
+        SimServer entry = serverWithoutReplica();
+        publish(client(entry), 1);
+        await(
+                "the leader has the message",
+                SECOND,
+                () -> orders(leader()).store().messages() == 1);
+
+        cluster.powerOff(entry, UnsyncedWritePolicy.KEEP);
+        runFor(SECOND);
+
+        assertThat(responses).isEmpty();
+    }
+
+    @Test
+    void subjectsOfAKilledLeaderHaveNoInterestUntilANewLeaderSubscribes() {
+        SimClient client = client(serverWithoutReplica());
+        cluster.kill(leader());
+
+        publish(client, 1);
+        await("a new leader", 30 * SECOND, () -> leaders().size() == 1);
+        publish(client, 1);
+        runFor(SECOND);
+
+        assertThat(responses).containsExactly("no responders", ack(1));
     }
 
     // ---- pause
@@ -207,7 +236,7 @@ final class ClusterFaultsTest {
         assertThat(responses).containsExactly(ack(1), ack(2));
         cluster.resume(paused);
         await(
-                "one leader, and all that was published",
+                "one leader, and the resumed server has caught up",
                 20 * SECOND,
                 () -> leaders().size() == 1 && orders(paused).store().messages() == 2);
     }
@@ -241,7 +270,7 @@ final class ClusterFaultsTest {
         runFor(SECOND);
         assertThat(responses).isEmpty();
         heal(isolated, allBut(isolated));
-        await("all answers", 5 * SECOND, () -> responses.size() == 4);
+        await("all acks", 5 * SECOND, () -> responses.size() == 4);
         assertThat(responses).containsExactly(ack(1), ack(2), ack(3), ack(4));
         assertThat(leader()).isEqualTo(isolated);
     }
@@ -260,7 +289,7 @@ final class ClusterFaultsTest {
         assertThat(responses).containsExactly(ack(1), ack(2));
         heal(isolated, allBut(isolated));
         await(
-                "one leader, and what it has stored everywhere",
+                "one leader, and all replicas have its messages",
                 60 * SECOND,
                 () -> leaders().size() == 1
                         && replicas().stream()
@@ -301,7 +330,7 @@ final class ClusterFaultsTest {
     void restartedServerRecoversFromDiskAndCatchesUp() {
         SimServer victim = killFollowerBetweenPublishes(10, 5);
         cluster.start(victim);
-        await("the stream is there again", 5 * SECOND, () -> hasReplica(victim));
+        await("the replica is restored", 5 * SECOND, () -> hasReplica(victim));
         assertThat(orders(victim).store().messages()).isBetween(1L, 10L);
         await("all messages", 30 * SECOND, () -> orders(victim).store().messages() == 15);
         assertThat(orders(victim).store().snapshot(0))
@@ -315,7 +344,7 @@ final class ClusterFaultsTest {
         cluster.start(victim);
         runFor(MILLISECOND);
         assertThat(hasReplica(victim)).isFalse();
-        await("the stream is there again", 60 * SECOND, () -> hasReplica(victim));
+        await("the replica is restored", 60 * SECOND, () -> hasReplica(victim));
         assertThat(orders(victim).store().messages()).isZero();
         await("all messages", 60 * SECOND, () -> orders(victim).store().messages() == 15);
         assertThat(orders(victim).store().snapshot(0))

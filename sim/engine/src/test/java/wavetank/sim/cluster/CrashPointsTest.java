@@ -120,7 +120,7 @@ final class CrashPointsTest {
         assertKilled(other);
         assertThat(disk(follower).lastIndex()).isEqualTo(before);
         assertThat(disk(other).lastIndex()).isEqualTo(before + 1);
-        assertThat(responses).as("nobody has said that it is stored").isEmpty();
+        assertThat(responses).as("no follower acknowledged the entry").isEmpty();
     }
 
     @Test

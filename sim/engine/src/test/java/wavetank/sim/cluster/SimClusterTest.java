@@ -8,7 +8,11 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import wavetank.core.api.common.Headers;
 import wavetank.core.api.common.Payload;
+import wavetank.sim.cluster.client.ClientLibrary;
+import wavetank.sim.cluster.client.ClientSubscription;
+import wavetank.sim.cluster.client.ProtocolClient;
 import wavetank.sim.cluster.client.ResponseListener;
+import wavetank.sim.cluster.client.RoutedMessage;
 import wavetank.sim.cluster.client.SimClient;
 
 /** Smoke test of the JetStream API on a simulated cluster. */
@@ -66,5 +70,31 @@ class SimClusterTest {
         cluster.loop().runUntil(cluster.now() + SECOND);
         assertThat(request(cluster, client, "$JS.API.STREAM.LIST", "{\"offset\":0}"))
                 .doesNotContain("error");
+    }
+
+    @Test
+    void wildcardSubscriberSeesApiRequestsOfBothKindsOfClient() {
+        SimCluster cluster = five(42);
+        cluster.startAll();
+        cluster.loop().runUntil(15 * SECOND);
+        SimServer server = cluster.servers().get(0);
+        List<String> subjects = new ArrayList<>();
+        ProtocolClient.Receiver receiver = new ProtocolClient.Receiver() {
+            @Override
+            public void onMessage(ClientSubscription subscription, RoutedMessage message) {
+                subjects.add(message.subject());
+            }
+
+            @Override
+            public void onNoResponders(ClientSubscription subscription, String reply, String subject) {}
+        };
+        ProtocolClient socketClient = cluster.connectProtocolClient(
+                cluster.nextConnectionId(), server, "APP", "app", ClientLibrary.NONE, receiver, true, false);
+        socketClient.subscribe("$JS.API.>", "", "1");
+
+        socketClient.publish("$JS.API.STREAM.NAMES", "inbox", new byte[0], new byte[0]);
+        request(cluster, cluster.connect(server, "APP", "app"), "$JS.API.INFO", "");
+
+        assertThat(subjects).containsExactly("$JS.API.STREAM.NAMES", "$JS.API.INFO");
     }
 }

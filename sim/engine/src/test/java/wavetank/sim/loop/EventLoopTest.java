@@ -50,7 +50,7 @@ class EventLoopTest {
     @Test
     void eventsReleasedFromLaterStagesRunFirst() {
         List<Object> seen = new ArrayList<>();
-        loop.at(10, () -> seen.add("under way"));
+        loop.at(10, () -> seen.add("in flight"));
         loop.runUntil(5);
         for (WaitStage stage : WaitStage.values()) {
             Event event = EventLoop.task(() -> seen.add(stage));
@@ -58,7 +58,7 @@ class EventLoopTest {
             assertThat(event.scheduledAt()).isEqualTo(5);
         }
         loop.runUntil(10);
-        assertThat(seen).containsExactly(WaitStage.AT_NODE, WaitStage.IN_SERVER, WaitStage.ON_LINK, "under way");
+        assertThat(seen).containsExactly(WaitStage.AT_NODE, WaitStage.IN_SERVER, WaitStage.ON_LINK, "in flight");
     }
 
     @Test

@@ -82,7 +82,7 @@ final class LagExplainer {
         if (leader == peer) {
             return "current: it is the leader";
         }
-        ServerInspector insight = leader.insightOrNull();
+        ServerInspector insight = leader.inspectorOrNull();
         if (leaderView == null || insight == null) {
             return "current: it is the only replica";
         }
@@ -165,7 +165,7 @@ final class LagExplainer {
     }
 
     private @Nullable StreamNode replica(SimServer server, GroupRef.Stream stream) {
-        ServerInspector insight = server.insightOrNull();
+        ServerInspector insight = server.inspectorOrNull();
         return insight == null ? null : insight.stream(context.account(stream.name()), stream.name());
     }
 

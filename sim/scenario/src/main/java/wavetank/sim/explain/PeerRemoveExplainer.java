@@ -109,7 +109,7 @@ final class PeerRemoveExplainer {
     private void addWarnings(SimServer removed) {
         List<String> warnings = new ArrayList<>();
         ServerInspector leader = context.leader(new GroupRef.Meta())
-                .map(SimServer::insightOrNull)
+                .map(SimServer::inspectorOrNull)
                 .orElse(null);
         if (leader != null && !leader.considersOffline(removed.index()) && removed.isRunning()) {
             warnings.add(removed.name() + " is online: JetStream stays disabled on it until it restarts and rejoins");
@@ -259,7 +259,7 @@ final class PeerRemoveExplainer {
     }
 
     private static @Nullable StreamNode node(ExplainContext fork, GroupRef group, @Nullable SimServer server) {
-        ServerInspector insight = server == null ? null : server.insightOrNull();
+        ServerInspector insight = server == null ? null : server.inspectorOrNull();
         return insight == null || !(group instanceof GroupRef.Stream stream)
                 ? null
                 : insight.stream(fork.account(stream.name()), stream.name());

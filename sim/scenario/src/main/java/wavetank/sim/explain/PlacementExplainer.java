@@ -220,7 +220,7 @@ final class PlacementExplainer {
     // ---- server table
 
     private ServerInspector insight() {
-        ServerInspector insight = metaLeader().insightOrNull();
+        ServerInspector insight = metaLeader().inspectorOrNull();
         if (insight == null) {
             throw new InvalidQuestionException(
                     "cannot place a stream: the meta group has no leader (see: explain quorum)");

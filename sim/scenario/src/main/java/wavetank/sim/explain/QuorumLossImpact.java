@@ -70,7 +70,7 @@ final class QuorumLossImpact {
 
     private boolean reportsLeaderless(SimServer server) {
         RaftView view = context.view(server, group);
-        ServerInspector insight = server.insightOrNull();
+        ServerInspector insight = server.inspectorOrNull();
         return view != null && insight != null && insight.considersLeaderless(view);
     }
 
@@ -82,7 +82,7 @@ final class QuorumLossImpact {
 
     private String describeWithoutReplicas(String error) {
         ServerInspector meta = context.leader(new GroupRef.Meta())
-                .map(SimServer::insightOrNull)
+                .map(SimServer::inspectorOrNull)
                 .orElse(null);
         if (meta == null) {
             return "with error 10008 by servers that have no meta leader, and times out otherwise";

@@ -103,7 +103,7 @@ public final class OpenMetricsExporter extends NoOpOutput implements RunExporter
                     labels("server_id", server.name(), "server_name", server.name(), "cluster", server.cluster());
             put(MetricFamily.SERVER_UP, labels, server.isRunning() ? 1 : 0);
             JetStreamServer process = server.serverOrNull();
-            ServerInspector insight = server.insightOrNull();
+            ServerInspector insight = server.inspectorOrNull();
             if (process != null && insight != null) {
                 sample(process.monitor().variables(), labels);
                 sample(insight, labels);

@@ -76,8 +76,8 @@ final class SimulationDriver implements ClientConnection.Owner {
     }
 
     /**
-     * Makes a long-running {@link #advanceTo} or {@link #handle} throw {@link CancellationException}. May be called from
-     * any thread.
+     * Makes a long-running {@link #advanceTo} or {@link #handle} throw {@link CancellationException}. May be called
+     * from any thread.
      */
     void cancel() {
         cancelled = true;

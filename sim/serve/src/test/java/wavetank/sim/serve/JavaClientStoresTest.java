@@ -163,7 +163,7 @@ final class JavaClientStoresTest {
             assertThat(retry(() -> bucket.get("mast").getValueAsString())).isEqualTo("ash");
             retry(() -> bucket.put("sail", "red"));
             restartKilledServers();
-            await("a replica of the restarted server that has everything", () -> isCurrent(connection, "KV_BOAT"));
+            await("the restarted replica to catch up", () -> isCurrent(connection, "KV_BOAT"));
             assertThat(retry(() -> bucket.history("mast")).stream().map(KeyValueEntry::getValueAsString))
                     .containsExactly("oak", "pine", "ash");
             retry(() -> {
@@ -176,7 +176,7 @@ final class JavaClientStoresTest {
             bucket.purge("mast");
             assertThat(bucket.history("mast").stream().map(KeyValueEntry::getOperation))
                     .containsExactly(KeyValueOperation.PURGE);
-            await("news of the purge", () -> seen.contains("mast PURGE"));
+            await("the purge event", () -> seen.contains("mast PURGE"));
             assertThat(seen).startsWith("all", "mast PUT").contains("sail PUT", "keel DELETE");
         }
     }
@@ -263,7 +263,7 @@ final class JavaClientStoresTest {
             }
             SortedSet<String> acknowledged = new TreeSet<>();
             publish(publishing, "PUSHED", acknowledged);
-            await("all that was acknowledged", () -> received.containsAll(acknowledged));
+            await("all acknowledged messages", () -> received.containsAll(acknowledged));
         }
     }
 
@@ -292,7 +292,7 @@ final class JavaClientStoresTest {
                                     .build(),
                             message -> pulled.add(text(message.getData())))) {
                 publish(connection, "ORDERED", acknowledged);
-                await("all that was acknowledged", () -> pulled.size() >= MESSAGES);
+                await("all acknowledged messages", () -> pulled.size() >= MESSAGES);
                 assertThat(consumer.isStopped()).isFalse();
             }
             List<String> received = new ArrayList<>();

@@ -17,8 +17,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Messages that real servers have followed for their clients ({@link WireTranscriptRecorder}, servers as {@code sim/conformance/tool/capture} starts them), followed again. Which server is
- * first to tell is chance, and in which order it names those who got the message.
+ * Replays message traces recorded from real servers ({@link WireTranscriptRecorder}, with the servers of
+ * {@code sim/conformance/tool/capture}). The order of the trace events, and of the recipients within an event, varies
+ * on real servers and is ignored.
  */
 final class MessageTraceTest {
     private static final Pattern HOP = Pattern.compile("\"name\":\"([^\"]*)\",\"hop\":\"([\\d.]+)\"");

@@ -18,7 +18,10 @@ import wavetank.sim.scenario.phrase.TopologySpecParser;
 import wavetank.sim.scenario.topology.Topology;
 import wavetank.sim.wire.ClientOperationParser;
 
-/** Drives a {@link SimulationDriver} without sockets. Tests send protocol text for each client and read back what it received. */
+/**
+ * Drives a {@link SimulationDriver} without sockets. Tests send protocol text for each client and read back what it
+ * received.
+ */
 final class ProtocolHarness implements NetworkFrontend {
     static final String APP = "CONNECT"
             + " {\"verbose\":false,\"pedantic\":false,\"user\":\"app\",\"pass\":\"app\",\"protocol\":1,\"headers\":true,\"no_responders\":true}\r\n";
@@ -223,7 +226,8 @@ final class ProtocolHarness implements NetworkFrontend {
 
     @Override
     public void setMonitoringEnabled(int server, boolean enabled) {
-        listenerEvents.add(run.cluster().servers().get(server).name() + (enabled ? " answers" : " is silent"));
+        listenerEvents.add(
+                run.cluster().servers().get(server).name() + (enabled ? " starts monitoring" : " stops monitoring"));
     }
 
     @Override

@@ -36,7 +36,7 @@ final class RealNatsCliTest {
     @BeforeAll
     static void serve() throws Exception {
         Optional<RealNatsCli> found = RealNatsCli.find(home, "RealToolTest");
-        Assumptions.assumeTrue(found.isPresent(), "no nats tool");
+        Assumptions.assumeTrue(found.isPresent(), "the nats CLI is not installed");
         cli = found.get();
         cluster = ServedCluster.start(ServedCluster.Settings.of("C1:3", 1, "1x"));
         assertThat(app("stream add ORDERS --subjects orders.> --replicas 3 --defaults")

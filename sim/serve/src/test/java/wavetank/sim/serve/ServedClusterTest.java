@@ -105,7 +105,7 @@ final class ServedClusterTest {
         ControlResponse response = harness.execute("kill n2-c1");
         assertThat(response.isOk()).isTrue();
         assertThat(harness.isClosed(onKilledServer)).isTrue();
-        assertThat(harness.listenerEvents()).containsExactly("n2-c1 closes", "n2-c1 is silent");
+        assertThat(harness.listenerEvents()).containsExactly("n2-c1 closes", "n2-c1 stops monitoring");
         harness.runFor(20_000);
         assertThat(harness.receive(onLiveServer))
                 .contains("\"connect_urls\":[\"127.0.0.1:25001\",\"127.0.0.1:25003\"]")
@@ -113,7 +113,7 @@ final class ServedClusterTest {
         harness.execute("start n2-c1");
         assertThat(harness.waitFor(onLiveServer, "25002")).contains("INFO {");
         assertThat(harness.listenerEvents())
-                .containsExactly("n2-c1 closes", "n2-c1 is silent", "n2-c1 opens", "n2-c1 answers");
+                .containsExactly("n2-c1 closes", "n2-c1 stops monitoring", "n2-c1 opens", "n2-c1 starts monitoring");
     }
 
     /** The response may come from another server, which must already know of the new inbox subscription. */
@@ -141,7 +141,7 @@ final class ServedClusterTest {
         assertThat(harness.waitFor(client, "25004")).contains("INFO {");
         assertThat(harness.receive(harness.connect(3))).contains("\"server_name\":\"n4-c1\"", "\"port\":25004");
         harness.execute("kill n4-c1");
-        assertThat(harness.listenerEvents()).containsExactly("n4-c1 closes", "n4-c1 is silent");
+        assertThat(harness.listenerEvents()).containsExactly("n4-c1 closes", "n4-c1 stops monitoring");
     }
 
     @Test
@@ -206,7 +206,7 @@ final class ServedClusterTest {
         harness.send(
                 admin,
                 "SUB in 1\r\nPUB $SYS.REQ.SERVER." + server + ".KICK in " + kick.length() + "\r\n" + kick + "\r\n");
-        harness.await("the end of the connection", () -> harness.isClosed(client));
+        harness.await("the connection to close", () -> harness.isClosed(client));
         assertThat(harness.httpGet(0, "/connz?state=closed&subs=true").body())
                 .contains("\"num_connections\": 1", "\"reason\": \"Kicked\"", "\"stop\": ");
     }
@@ -237,7 +237,7 @@ final class ServedClusterTest {
         assertThat(harness.listenerEvents()).containsExactly("n1-c1 closes");
         assertThat(harness.httpGet(0, "/healthz").body())
                 .contains("failed to be ready for connections after 1ms: server");
-        harness.await("the end of the connection", () -> harness.isClosed(client));
+        harness.await("the connection to close", () -> harness.isClosed(client));
     }
 
     @Test

@@ -15,7 +15,7 @@ final class UnusualRequestsTest {
     private final ProtocolHarness harness = ProtocolHarness.of("C1:3", 5);
 
     private String request(long client, String subject, String body) {
-        harness.send(client, "PUB " + subject + " answer " + body.length() + "\r\n" + body + "\r\n");
+        harness.send(client, "PUB " + subject + " reply " + body.length() + "\r\n" + body + "\r\n");
         return harness.waitFor(client, "}\r\n");
     }
 
@@ -28,7 +28,7 @@ final class UnusualRequestsTest {
     @Test
     void offsetBeyondLastPageReturnsEmptyPage() {
         long admin = harness.login(0, ProtocolHarness.ADMIN);
-        harness.send(admin, "SUB answer 1\r\n");
+        harness.send(admin, "SUB reply 1\r\n");
         assertThat(request(admin, "$SYS.REQ.SERVER.PING.SUBSZ", "{\"subscriptions\":true,\"offset\":2147483647}"))
                 .contains("\"offset\":2147483647");
     }
@@ -37,7 +37,7 @@ final class UnusualRequestsTest {
     @Test
     void pauseRemainingSaturatesAtMaximumDuration() {
         long client = harness.login(0, ProtocolHarness.APP);
-        harness.send(client, "SUB answer 1\r\n");
+        harness.send(client, "SUB reply 1\r\n");
         assertThat(request(client, "$JS.API.STREAM.CREATE.S", STREAM)).contains("\"did_create\":true");
         assertThat(request(client, "$JS.API.CONSUMER.CREATE.S.C", CONSUMER)).contains("\"name\":\"C\"");
         assertThat(request(client, "$JS.API.CONSUMER.PAUSE.S.C", "{\"pause_until\":\"9999-12-31T23:59:59Z\"}"))

@@ -16,8 +16,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Replays wire transcripts recorded from a real three-server cluster ({@link WireTranscriptRecorder}) and compares the received
- * messages. Order is compared within each subscription; across subscriptions it varies on real servers.
+ * Replays wire transcripts recorded from a real three-server cluster ({@link WireTranscriptRecorder}) and compares the
+ * received messages. Order is compared within each subscription; across subscriptions it varies on real servers.
  */
 final class WireTranscriptTest {
     private static final ProtocolHarness HARNESS = ProtocolHarness.of("C1:3", 1);

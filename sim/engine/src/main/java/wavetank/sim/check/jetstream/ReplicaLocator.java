@@ -31,14 +31,14 @@ final class ReplicaLocator {
 
     @Nullable
     ServerInspector inspector(int server) {
-        return cluster.servers().get(server).insightOrNull();
+        return cluster.servers().get(server).inspectorOrNull();
     }
 
     /** Returns the running servers that have a meta group node. */
     List<Integer> metaMembers() {
         List<Integer> members = new ArrayList<>();
         for (SimServer server : cluster.servers()) {
-            ServerInspector inspector = server.insightOrNull();
+            ServerInspector inspector = server.inspectorOrNull();
             if (inspector != null && inspector.meta() != null) {
                 members.add(server.index());
             }
@@ -72,7 +72,7 @@ final class ReplicaLocator {
     List<StreamReplica> streamReplicas(String account, String stream) {
         List<StreamReplica> replicas = new ArrayList<>();
         for (SimServer server : cluster.servers()) {
-            ServerInspector inspector = server.insightOrNull();
+            ServerInspector inspector = server.inspectorOrNull();
             StreamNode node = inspector == null ? null : inspector.stream(account, stream);
             if (node != null) {
                 replicas.add(new StreamReplica(server.index(), node));

@@ -136,7 +136,9 @@ public final class ClientTransport {
 
     // ---- to the client
 
-    /** Runs {@code arrival} when a message reaches the client, no earlier than {@code earliest}, and returns that time. */
+    /**
+     * Runs {@code arrival} when a message reaches the client, no earlier than {@code earliest}, and returns that time.
+     */
     long sendToClient(SimClient client, long earliest, int bytes, Runnable arrival) {
         long at = Math.max(earliest, arrivalTime(client, false, bytes));
         loop.at(at, () -> links.fromServer(client.server(), arrival));

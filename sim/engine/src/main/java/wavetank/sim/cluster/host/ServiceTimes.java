@@ -6,9 +6,10 @@ import static wavetank.core.kernel.Micros.SECOND;
 /**
  * Server-side delays other than network and disk latency, in µs.
  *
- * <p>Only {@link #ROUTING_POLL}, a nats-server constant, and {@link #CATCHUP_PER_MESSAGE} are known directly. The others are
- * inferred from, or fitted to, end-to-end timings of nats-server v2.14.5 on loopback. {@code ./wavetank conformance}
- * compares against the same timings, so agreement there confirms the fit and not the individual values.
+ * <p>Only {@link #ROUTING_POLL}, a nats-server constant, and {@link #CATCHUP_PER_MESSAGE} are known directly. The
+ * others are inferred from, or fitted to, end-to-end timings of nats-server v2.14.5 on loopback.
+ * {@code ./wavetank conformance} compares against the same timings, so agreement there confirms the fit and not the
+ * individual values.
  */
 public final class ServiceTimes {
     /** Time from process start until it dials its peers; inferred from the fastest observed recovery, 213 ms. */
@@ -44,8 +45,8 @@ public final class ServiceTimes {
     public static final long CATCHUP_PER_MESSAGE = 10;
 
     /**
-     * Time to handle any message; an assumption based on {@link #CATCHUP_PER_MESSAGE}. It is modelled only on overloaded
-     * servers.
+     * Time to handle any message; an assumption based on {@link #CATCHUP_PER_MESSAGE}. It is modelled only on
+     * overloaded servers.
      */
     public static final long HANDLE_MESSAGE = 10;
 

@@ -94,7 +94,8 @@ public final class ImpairedLinkSender {
     }
 
     /**
-     * Schedules a TCP retransmission {@code timeout} µs after the previous attempt. The timeout doubles on each failure.
+     * Schedules a TCP retransmission {@code timeout} µs after the previous attempt. The timeout doubles on each
+     * failure.
      */
     private void scheduleRetransmission(Link link, long previousAttempt, long timeout, int attempt) {
         int connection = link.connection();

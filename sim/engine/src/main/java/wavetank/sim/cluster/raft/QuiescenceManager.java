@@ -14,8 +14,8 @@ import wavetank.sim.net.LinkMatrix;
  * nothing. All delays and timeouts are functions of time, so the effects of the skipped heartbeats and responses are
  * computed on demand.
  *
- * <p>Before anything affects the group, {@link #unquiesce} restores its members and reschedules the in-flight messages in
- * the positions they would have had. Each heartbeat is acknowledged before the next is sent, so only the last two
+ * <p>Before anything affects the group, {@link #unquiesce} restores its members and reschedules the in-flight messages
+ * in the positions they would have had. Each heartbeat is acknowledged before the next is sent, so only the last two
  * matter.
  */
 public final class QuiescenceManager {

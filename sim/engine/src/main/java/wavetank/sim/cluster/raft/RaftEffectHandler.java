@@ -14,7 +14,7 @@ import wavetank.sim.loop.EventLoop;
  * Executes the effects of Raft nodes: sends their messages, accounts for disk latency and queues notifications for the
  * state machine.
  */
-public final class RaftEffectHandler implements RaftEffects {
+final class RaftEffectHandler implements RaftEffects {
     private final MultiRaftRuntime runtime;
     private final EventLoop loop;
     private final MessagePool pool;
@@ -37,7 +37,7 @@ public final class RaftEffectHandler implements RaftEffects {
     }
 
     /** Attributes all following effects to this member. */
-    public void setMember(GroupMember next) {
+    void setMember(GroupMember next) {
         member = next;
     }
 

@@ -17,8 +17,8 @@ public interface RaftObserver extends HostObserver {
     };
 
     /**
-     * Returns whether {@link #onRaftMessage} and {@link #afterStep} must also be called for the heartbeats of idle groups. If
-     * not, those groups may be quiesced.
+     * Returns whether {@link #onRaftMessage} and {@link #afterStep} must also be called for the heartbeats of idle
+     * groups. If not, those groups may be quiesced.
      */
     default boolean observesHeartbeats() {
         return true;

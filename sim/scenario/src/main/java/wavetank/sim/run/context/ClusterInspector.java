@@ -51,7 +51,7 @@ public final class ClusterInspector {
         SimServer best = null;
         long bestTerm = -1;
         for (SimServer server : cluster.servers()) {
-            ServerInspector insight = server.insightOrNull();
+            ServerInspector insight = server.inspectorOrNull();
             if (insight == null || !isLeader(insight, group)) {
                 continue;
             }
@@ -100,7 +100,7 @@ public final class ClusterInspector {
      * not replicated.
      */
     public @Nullable RaftView view(SimServer server, GroupRef group) {
-        ServerInspector insight = server.insightOrNull();
+        ServerInspector insight = server.inspectorOrNull();
         return insight == null ? null : view(insight, group);
     }
 
@@ -135,7 +135,7 @@ public final class ClusterInspector {
         ServerInspector best = null;
         long bestIndex = -1;
         for (SimServer server : cluster.servers()) {
-            ServerInspector insight = server.insightOrNull();
+            ServerInspector insight = server.inspectorOrNull();
             RaftView meta = insight == null ? null : insight.meta();
             if (insight != null && meta != null && meta.applied() > bestIndex) {
                 best = insight;
@@ -241,7 +241,7 @@ public final class ClusterInspector {
     }
 
     private @Nullable ServerInspector leaderInsight(GroupRef group) {
-        return leader(group).map(SimServer::insightOrNull).orElse(null);
+        return leader(group).map(SimServer::inspectorOrNull).orElse(null);
     }
 
     private boolean isUpToDate(RaftView view, int peer) {
@@ -276,7 +276,7 @@ public final class ClusterInspector {
     public long metaIndex() {
         long highest = -1;
         for (SimServer server : cluster.servers()) {
-            ServerInspector insight = server.insightOrNull();
+            ServerInspector insight = server.inspectorOrNull();
             RaftView meta = insight == null ? null : insight.meta();
             highest = meta == null ? highest : Math.max(highest, meta.applied());
         }
@@ -311,14 +311,14 @@ public final class ClusterInspector {
     /** Returns the replica on the stream's leader. */
     public Optional<StreamNode> leaderReplica(String stream) {
         return leader(new GroupRef.Stream(stream))
-                .map(SimServer::insightOrNull)
+                .map(SimServer::inspectorOrNull)
                 .map(insight -> insight.stream(account(stream), stream));
     }
 
     /** Returns whether the meta leader considers the server offline. */
     public boolean isOffline(SimServer server) {
         return leader(new GroupRef.Meta())
-                .map(SimServer::insightOrNull)
+                .map(SimServer::inspectorOrNull)
                 .map(i -> i.considersOffline(server.index()))
                 .orElse(false);
     }
@@ -327,7 +327,7 @@ public final class ClusterInspector {
     public List<StreamNode> replicas(String stream) {
         List<StreamNode> replicas = new ArrayList<>();
         for (SimServer server : cluster.servers()) {
-            ServerInspector insight = server.insightOrNull();
+            ServerInspector insight = server.inspectorOrNull();
             StreamNode node = insight == null ? null : insight.stream(account(stream), stream);
             if (node != null) {
                 replicas.add(node);

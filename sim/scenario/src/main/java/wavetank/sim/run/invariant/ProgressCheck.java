@@ -159,7 +159,7 @@ public final class ProgressCheck {
 
     private @Nullable StreamNode leader(StreamAssignment stream) {
         for (SimServer server : context.cluster().servers()) {
-            ServerInspector insight = server.insightOrNull();
+            ServerInspector insight = server.inspectorOrNull();
             StreamNode node = insight == null ? null : insight.stream(stream.account(), stream.name());
             if (insight != null && node != null && node.isLeader()) {
                 return insight.isFull(node.config().storage()) ? null : node;
@@ -170,7 +170,7 @@ public final class ProgressCheck {
 
     private @Nullable ConsumerNode leader(ConsumerAssignment consumer) {
         for (SimServer server : context.cluster().servers()) {
-            ServerInspector insight = server.insightOrNull();
+            ServerInspector insight = server.inspectorOrNull();
             ConsumerNode node =
                     insight == null ? null : insight.consumer(consumer.account(), consumer.stream(), consumer.name());
             if (node != null && node.isLeader()) {

@@ -40,7 +40,7 @@ final class StorageLimitTest {
     }
 
     private StreamNode replica() {
-        return Objects.requireNonNull(Objects.requireNonNull(small.insightOrNull()).stream("APP", "LOGS"));
+        return Objects.requireNonNull(Objects.requireNonNull(small.inspectorOrNull()).stream("APP", "LOGS"));
     }
 
     @Test

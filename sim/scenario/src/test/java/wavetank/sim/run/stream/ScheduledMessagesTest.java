@@ -18,7 +18,7 @@ final class ScheduledMessagesTest {
     private static final GroupRef LATER = new GroupRef.Stream("LATER");
 
     private static long stored(ClusterFixture fixture) {
-        return fixture.leaderOf(LATER).insightOrNull().stream("APP", "LATER")
+        return fixture.leaderOf(LATER).inspectorOrNull().stream("APP", "LATER")
                 .store()
                 .lastSeq();
     }

@@ -29,7 +29,7 @@ final class StreamResetTest {
     }
 
     private static StreamNode replica(SimServer server) {
-        ServerInspector insight = server.insightOrNull();
+        ServerInspector insight = server.inspectorOrNull();
         StreamNode node = insight == null ? null : insight.stream("APP", "ORDERS");
         assertThat(node).isNotNull();
         assert node != null;
@@ -58,7 +58,7 @@ final class StreamResetTest {
         assertThat(after).isNotSameAs(before);
         assertThat(after.store().lastSeq()).isEqualTo(21);
         assertThat(after.store().messages()).isEqualTo(21);
-        ServerInspector insight = follower.insightOrNull();
+        ServerInspector insight = follower.inspectorOrNull();
         assertThat(insight == null ? null : insight.consumer("APP", "ORDERS", "WORK"))
                 .isNotNull();
     }

@@ -240,7 +240,7 @@ final class CapturedRealCliTest {
     @Test
     void realCliOutputMatchesCaptures() throws Exception {
         Optional<RealNatsCli> cli = RealNatsCli.find(home, "CapturedToolTest");
-        Assumptions.assumeTrue(cli.isPresent(), "no nats tool");
+        Assumptions.assumeTrue(cli.isPresent(), "the nats CLI is not installed");
         Map<String, CommandCapture> captures = CommandCapture.all().stream()
                 .filter(capture -> capture.style() == CliStyle.MODERN)
                 .collect(Collectors.toMap(CommandCapture::name, capture -> capture, (one, other) -> one, TreeMap::new));
