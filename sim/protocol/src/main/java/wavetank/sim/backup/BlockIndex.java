@@ -28,7 +28,7 @@ record BlockIndex(long lastSeq, long lastTimeNanos, SortedMap<Integer, Block> bl
     private static final byte MAGIC = 11;
     private static final int TTL_VERSION = 2;
     private static final int SCHEDULE_VERSION = 3;
-    private static final int LAST_FILE_VERSION = 4;
+    private static final int LATEST_VERSION = 4;
 
     /**
      * Returns whether the blocks are unchanged since the index was written. Otherwise the index is stale and must be
@@ -46,7 +46,7 @@ record BlockIndex(long lastSeq, long lastTimeNanos, SortedMap<Integer, Block> bl
     /** Parses the index of the named stream, or returns null if it is corrupt or has an unknown version. */
     static @Nullable BlockIndex read(String stream, byte[] file) {
         int end = file.length - HighwayHash.BYTES;
-        if (end < 2 || file[0] != MAGIC || file[1] < 1 || file[1] > LAST_FILE_VERSION) {
+        if (end < 2 || file[0] != MAGIC || file[1] < 1 || file[1] > LATEST_VERSION) {
             return null;
         }
         byte[] checksum = new HighwayHash(stream).checksum(Arrays.copyOf(file, end));
@@ -82,7 +82,7 @@ record BlockIndex(long lastSeq, long lastTimeNanos, SortedMap<Integer, Block> bl
                 in.get(new byte[(int) Math.min(readUvarint(), in.remaining())]);
                 long messages = readUvarint();
                 readUvarint(); // first block with this subject
-                if (messages > 1 || version >= LAST_FILE_VERSION) {
+                if (messages > 1 || version >= LATEST_VERSION) {
                     readUvarint(); // last block with this subject
                 }
             }

@@ -30,13 +30,13 @@ class ExactBytesTest {
 
     static List<String> cliStreams() {
         return names(".txt").stream()
-                .filter(name -> name.startsWith("tool-stream"))
+                .filter(name -> name.startsWith("cli-stream"))
                 .toList();
     }
 
     static List<String> cliConsumers() {
         return names(".txt").stream()
-                .filter(name -> name.startsWith("tool-consumer"))
+                .filter(name -> name.startsWith("cli-consumer"))
                 .toList();
     }
 

@@ -40,7 +40,7 @@ final class JsonTreeComparison {
     private void compareObjects(String path, JsonNode expected, JsonNode actual) {
         List<String> names = List.copyOf(expected.propertyNames());
         List<String> found = List.copyOf(actual.propertyNames());
-        count(names.equals(found), path + ": members " + names + " became " + found);
+        count(names.equals(found), path + ": fields " + names + " became " + found);
         Stream.concat(names.stream(), found.stream())
                 .distinct()
                 .forEach(name -> compare(path + "." + name, expected.path(name), actual.path(name)));

@@ -47,7 +47,7 @@ class ResponseRoundTripTest {
             }
         }
         System.out.printf(
-                "answers: %d of %d equal, fields: %d of %d equal, %s%n",
+                "responses: %d of %d equal, fields: %d of %d equal, %s%n",
                 same, responses, comparison.equal(), comparison.compared(), kinds);
         assertThat(comparison.differences()).isEmpty();
         assertThat(responses).isGreaterThan(100);
@@ -86,7 +86,7 @@ class ResponseRoundTripTest {
                 }
             }
         }
-        System.out.printf("pages: %s, fields: %d of %d equal%n", kinds, comparison.equal(), comparison.compared());
+        System.out.printf("bodies: %s, fields: %d of %d equal%n", kinds, comparison.equal(), comparison.compared());
         assertThat(comparison.differences()).isEmpty();
         assertThat(kinds.keySet())
                 .contains("HealthStatus", "RaftGroups", "ServerVariables", "RouteList", "GatewayList", "AccountReport");

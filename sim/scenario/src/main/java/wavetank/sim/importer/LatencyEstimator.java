@@ -15,10 +15,10 @@ import wavetank.sim.importer.CapturedCluster.LinkLatency;
 final class LatencyEstimator {
     private record Pair(String from, String to, boolean betweenClusters) implements Comparable<Pair> {
         /** Returns the same pair for both directions. */
-        static Pair of(String report, String other, boolean betweenClusters) {
-            return report.compareTo(other) < 0
-                    ? new Pair(report, other, betweenClusters)
-                    : new Pair(other, report, betweenClusters);
+        static Pair of(String first, String second, boolean betweenClusters) {
+            return first.compareTo(second) < 0
+                    ? new Pair(first, second, betweenClusters)
+                    : new Pair(second, first, betweenClusters);
         }
 
         @Override
