@@ -139,7 +139,7 @@ final class PendingMessagesTest implements PendingMessages.ChangeListener {
         assertThat(changes).containsExactly("exceeded 1 after 2", "delivered 1 as 1, 3 times");
         assertThat(pending.size()).isZero();
         assertThat(pending.needsAck(1))
-                .as("what was given up stays in the stream")
+                .as("a message past its delivery limit stays in the stream")
                 .isTrue();
     }
 

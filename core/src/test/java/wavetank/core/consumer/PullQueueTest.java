@@ -38,7 +38,7 @@ final class PullQueueTest implements PullQueue.Callbacks, StatusMessages.Positio
 
     private String next(long pending, int ackPending) {
         PullRequest request = queue.next(BYTES, new PullQueue.DeliveryContext(now, pending, ackPending, pin));
-        return request == null ? "nobody" : request.reply.subject();
+        return request == null ? "none" : request.reply.subject();
     }
 
     private static ApiRequest.Next requestWith(ApiRequest.Priority priority) {
@@ -55,7 +55,7 @@ final class PullQueueTest implements PullQueue.Callbacks, StatusMessages.Positio
         pull("a", 2, 0);
         pull("b", 3, 0);
         assertThat(List.of(next(), next(), next(), next(), next(), next()))
-                .containsExactly("a", "b", "a", "b", "b", "nobody");
+                .containsExactly("a", "b", "a", "b", "b", "none");
         assertThat(statuses).isEmpty();
     }
 
@@ -82,7 +82,7 @@ final class PullQueueTest implements PullQueue.Callbacks, StatusMessages.Positio
     void messageThatIsTooLargeEndsTheRequest() {
         pull("a", new ApiRequest.Next(5, 0, false, BYTES + 4, 0));
         assertThat(next()).isEqualTo("a");
-        assertThat(next()).isEqualTo("nobody");
+        assertThat(next()).isEqualTo("none");
         assertThat(statuses)
                 .containsExactly("a 409 Message Size Exceeds MaxBytes Nats-Pending-Messages=4 Nats-Pending-Bytes=4");
     }
@@ -111,16 +111,16 @@ final class PullQueueTest implements PullQueue.Callbacks, StatusMessages.Positio
         setPolicy(PullQueue.PRIORITIZED);
         pull("five", requestWith(new ApiRequest.Priority(true, "g", 0, 0, "", 5)));
         pull("one", requestWith(new ApiRequest.Priority(true, "g", 0, 0, "", 1)));
-        pull("too", requestWith(new ApiRequest.Priority(true, "g", 0, 0, "", 1)));
-        assertThat(List.of(next(), next(), next())).containsExactly("one", "too", "five");
+        pull("also one", requestWith(new ApiRequest.Priority(true, "g", 0, 0, "", 1)));
+        assertThat(List.of(next(), next(), next())).containsExactly("one", "also one", "five");
     }
 
     @Test
     void overflowRequestWaitsForThreshold() {
         setPolicy(PullQueue.OVERFLOW);
-        pull("helper", requestWith(new ApiRequest.Priority(true, "g", 10, 5, "", 0)));
-        assertThat(next(9, 4)).isEqualTo("nobody");
-        assertThat(next(9, 5)).isEqualTo("helper");
+        pull("overflow", requestWith(new ApiRequest.Priority(true, "g", 10, 5, "", 0)));
+        assertThat(next(9, 4)).isEqualTo("none");
+        assertThat(next(9, 5)).isEqualTo("overflow");
     }
 
     @Test
@@ -130,11 +130,11 @@ final class PullQueueTest implements PullQueue.Callbacks, StatusMessages.Positio
         pull("b", 1, 0);
         assertThat(next()).isEqualTo("a");
         assertThat(pin).isEqualTo("pin of a");
-        assertThat(next()).isEqualTo("nobody");
+        assertThat(next()).isEqualTo("none");
         pull("a", requestWith(new ApiRequest.Priority(true, "g", 0, 0, "pin of a", 0)));
         assertThat(next()).isEqualTo("a");
         pull("c", requestWith(new ApiRequest.Priority(true, "g", 0, 0, "pin of c", 0)));
-        assertThat(next()).isEqualTo("nobody");
+        assertThat(next()).isEqualTo("none");
         assertThat(statuses).containsExactly("c 423 Nats-Wrong-Pin-Id Nats-Pending-Messages=1 Nats-Pending-Bytes=0");
     }
 
@@ -159,7 +159,7 @@ final class PullQueueTest implements PullQueue.Callbacks, StatusMessages.Positio
         assertThat(pinned).containsExactly("pin of a", "pin of b");
         pin = "";
         pull("a", 1, 0);
-        assertThat(next()).isEqualTo("nobody");
+        assertThat(next()).isEqualTo("none");
         assertThat(pin).isEqualTo("pin of a");
     }
 
@@ -167,7 +167,7 @@ final class PullQueueTest implements PullQueue.Callbacks, StatusMessages.Positio
     void clearsPinWhenMessageExceedsMaxBytes() {
         setPolicy(PullQueue.PINNED);
         pull("a", new ApiRequest.Next(1, 0, false, BYTES - 1, 0));
-        assertThat(next()).isEqualTo("nobody");
+        assertThat(next()).isEqualTo("none");
         assertThat(pinned).containsExactly("pin of a");
         assertThat(pin).isEmpty();
     }

@@ -1,4 +1,4 @@
-/** TODO: describe the package. */
+/** API models of consumers: configuration, policies, info and delivered messages. */
 @NullMarked
 package wavetank.core.api.consumer;
 

@@ -1,4 +1,4 @@
-/** TODO: describe the package. */
+/** API models of the monitoring endpoints, such as VARZ, JSZ and RAFTZ, and of their request options. */
 @NullMarked
 package wavetank.core.api.monitor;
 

@@ -1,4 +1,4 @@
-/** TODO: describe the package. */
+/** API models of streams: configuration, policies, state and info. */
 @NullMarked
 package wavetank.core.api.stream;
 

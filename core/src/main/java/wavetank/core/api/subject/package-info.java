@@ -1,4 +1,4 @@
-/** TODO: describe the package. */
+/** Subject matching, lookup by pattern and subject transforms. */
 @NullMarked
 package wavetank.core.api.subject;
 

@@ -1,4 +1,4 @@
-/** TODO: describe the package. */
+/** Stream catch-up: the transfer of messages that a Raft snapshot covers from the leader to a lagging replica. */
 @NullMarked
 package wavetank.core.stream.catchup;
 

@@ -1,4 +1,4 @@
-/** TODO: describe the package. */
+/** The patterns of message schedules, and the interface to the cron implementation. */
 @NullMarked
 package wavetank.core.stream.schedule;
 

@@ -31,7 +31,7 @@ final class MessageBlockCorruptionTest {
     @Test
     void truncatesEachBlockBeforeFirstCorruptRecord() {
         flip(IN_PAYLOAD);
-        assertThat(store.messages()).as("before anybody reads them").isEqualTo(20);
+        assertThat(store.messages()).as("before recovery").isEqualTo(20);
         assertThat(blocks.recover(store, false)).isEqualTo(4 + 4 + 2);
         assertThat(store.get(4)).isNotNull();
         assertThat(store.get(5)).isNull();
@@ -39,7 +39,7 @@ final class MessageBlockCorruptionTest {
         assertThat(store.get(9)).isNotNull();
         assertThat(store.lastSeq()).isEqualTo(18);
         assertThat(store.messages()).isEqualTo(10);
-        assertThat(blocks.recover(store, false)).as("the second time").isZero();
+        assertThat(blocks.recover(store, false)).as("second recovery").isZero();
     }
 
     @Test

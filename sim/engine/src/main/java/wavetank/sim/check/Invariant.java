@@ -30,7 +30,7 @@ public enum Invariant {
     /** A leader commits an entry only if it is from the leader's term and a quorum of members has it. */
     S6("quorum commit", Waiver.UNSAFE_MEMBERSHIP_CHANGE, Waiver.MEMBERSHIP_CHANGE_IGNORED, Waiver.REMOVED_PEER_COUNTED),
     /** The persisted term never decreases, and a member votes at most once per term. */
-    S7("monotone term and vote", Waiver.VOTE_LOSS),
+    S7("monotonic term and vote", Waiver.VOTE_LOSS),
     /**
      * Applied ≤ processed ≤ commit ≤ last index, and a snapshot covers only applied entries unless it was just loaded
      * or received.
@@ -42,7 +42,7 @@ public enum Invariant {
      */
     S9("one change at a time", Waiver.MEMBERSHIP_CHANGE_IGNORED),
     /** Only votes from members count. */
-    S10("no vote from outside", Waiver.UNSAFE_MEMBERSHIP_CHANGE, Waiver.MEMBERSHIP_CHANGE_IGNORED),
+    S10("only members vote", Waiver.UNSAFE_MEMBERSHIP_CHANGE, Waiver.MEMBERSHIP_CHANGE_IGNORED),
     /** A publish is acknowledged only after its entry is committed. */
     D1("ack after quorum"),
     /** Every acknowledged message is still stored, unless it was removed legitimately. */
@@ -54,12 +54,12 @@ public enum Invariant {
             Waiver.PREMATURE_DELETE,
             Waiver.CLOCK_SKEW),
     /** Every stored message was published by a client. */
-    D3("nothing from nowhere"),
+    D3("no phantom messages"),
     /** Deleted messages and streams do not reappear. */
     D4("no resurrection", Waiver.STORAGE_LOSS, Waiver.MEMBERSHIP_CHANGE_IGNORED, Waiver.GROUP_REBOOTSTRAPPED),
     /** Replicas with the same applied index store the same messages. */
     D5(
-            "replicas equal",
+            "replica equality",
             Waiver.STORAGE_LOSS,
             Waiver.MEMBERSHIP_CHANGE_IGNORED,
             Waiver.GROUP_REBOOTSTRAPPED,
@@ -68,7 +68,7 @@ public enum Invariant {
     /** A message that a client publishes after an acknowledgment gets a higher sequence than the acknowledged one. */
     D6("sequence order", Waiver.STORAGE_LOSS, Waiver.MEMBERSHIP_CHANGE_IGNORED, Waiver.GROUP_REBOOTSTRAPPED),
     /** A consumer's ack floor never decreases, even across leader changes. */
-    C1("ack floor monotone", Waiver.STORAGE_LOSS, Waiver.MEMBERSHIP_CHANGE_IGNORED, Waiver.GROUP_REBOOTSTRAPPED),
+    C1("monotonic ack floor", Waiver.STORAGE_LOSS, Waiver.MEMBERSHIP_CHANGE_IGNORED, Waiver.GROUP_REBOOTSTRAPPED),
     /** Ack floor ≤ delivered sequence ≤ the stream's last sequence. */
     C2(
             "floor ≤ delivered ≤ stream",
@@ -97,11 +97,11 @@ public enum Invariant {
             Waiver.STALE_PEER_SET,
             Waiver.REPLACED_PEER_REJOINED),
     /** Every new replica satisfies the placement constraints. */
-    M3("placement legal"),
+    M3("valid placement"),
     /** Each server hosts exactly the replicas assigned to it. */
-    M4("no orphan", Waiver.STORAGE_LOSS),
+    M4("no orphaned replicas", Waiver.STORAGE_LOSS),
     /** A stream is deleted only at a client's request. */
-    M5("deleted exactly by command", Waiver.STORAGE_LOSS, Waiver.SNAPSHOT_IGNORED),
+    M5("no unrequested deletion", Waiver.STORAGE_LOSS, Waiver.SNAPSHOT_IGNORED),
     /** After faults are healed, each group elects a leader within a time bound. */
     L1(
             "leader exists",
@@ -111,7 +111,7 @@ public enum Invariant {
             Waiver.OWN_CHANGE_IN_FLIGHT),
     /** After faults are healed, all members catch up within a time bound. */
     L2(
-            "all current",
+            "members catch up",
             Waiver.REPLICA_HALTED,
             Waiver.STORAGE_LOSS,
             Waiver.MEMBERSHIP_CHANGE_IGNORED,
@@ -125,12 +125,12 @@ public enum Invariant {
             Waiver.MEMBERSHIP_CHANGE_IGNORED,
             Waiver.GROUP_REBOOTSTRAPPED),
     /** Without faults, a group keeps a stable leader. */
-    L4("no endless election"),
+    L4("stable leader"),
     /** Every {@code nats} CLI command terminates. */
     L5("commands finish"),
     /** The publishes and leader reads of each stream are linearizable. */
     H1(
-            "stream linearizable",
+            "stream linearizability",
             Waiver.STORAGE_LOSS,
             Waiver.MEMBERSHIP_CHANGE_IGNORED,
             Waiver.GROUP_REBOOTSTRAPPED,

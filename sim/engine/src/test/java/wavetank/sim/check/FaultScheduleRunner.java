@@ -45,7 +45,7 @@ final class FaultScheduleRunner {
     /** The name of the simulation's first group. */
     private static final String GROUP = "G0";
 
-    static final String OWN_REMOVAL = "; waits for its own change that is in flight: peer ";
+    static final String OWN_REMOVAL = "; blocked by its own in-flight membership change: peer ";
 
     /** Fixed here so that changes to the defaults do not change the meaning of a seed. */
     private static final ClusterSpec.Disk DISK =

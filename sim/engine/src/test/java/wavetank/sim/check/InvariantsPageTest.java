@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests that the invariants reference lists every invariant with its title and waivers, and explains every waiver. */
 final class InvariantsPageTest {
-    private static final Path PAGE = Path.of("docs", "checks.md");
+    private static final Path PAGE = Path.of("docs", "reference", "invariants.md");
 
     private static String displayName(Waiver waiver) {
         return waiver.name().toLowerCase(Locale.ROOT).replace('_', ' ');

@@ -25,7 +25,7 @@ class MutantsTest {
     static Stream<Case> mutants() {
         return Stream.of(
                 new Case(
-                        "vote not persisted before the answer",
+                        "vote not persisted before the response",
                         Invariant.S1,
                         FaultMix.VOTES,
                         200,

@@ -14,11 +14,11 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 @Tag("slow")
 class ClusterMutantsTest {
-    private static final String MUTANT_PROPERTY = "wavetank.mistake";
+    private static final String MUTANT_PROPERTY = "wavetank.mutant";
 
     private static final String CLUSTER =
             """
-            scenario: A cluster in which a little of everything happens
+            scenario: Mixed workload with administrative commands
             servers: 5
             streams: [{name: ORDERS, subjects: [orders.>], replicas: 3, allow_direct: yes, consumers: [{name: WORK}]}]
             workload:
@@ -36,7 +36,7 @@ class ClusterMutantsTest {
     /** n1 is replaced after 4 to 9 s but considers itself the leader for 10 s. */
     private static final String STALE_LEADER =
             """
-            scenario: A leader that has been replaced is asked for messages
+            scenario: Reads from a stale leader
             server: textbook
             servers: 3
             streams: [{name: ORDERS, subjects: [orders.>], replicas: 3, leader: n1}]
@@ -55,7 +55,7 @@ class ClusterMutantsTest {
             .with(
                     "stream.RemovalHandler",
                     "boolean removed = store.remove(op.seq());",
-                    "boolean removed = (stream.isResponder() || !" + isActive("deleted on the leader")
+                    "boolean removed = (stream.isResponder() || !" + isActive("delete applied only on the leader")
                             + ") && store.remove(op.seq());")
             .with(
                     "stream.StreamReadBarrier",
@@ -65,41 +65,43 @@ class ClusterMutantsTest {
             .with(
                     "stream.DirectGetHandler",
                     "\"Nats-Sequence\", Long.toString(message.seq())",
-                    "\"Nats-Sequence\", Long.toString(message.seq() + (" + isActive("read beside it") + " ? 1 : 0))")
+                    "\"Nats-Sequence\", Long.toString(message.seq() + (" + isActive("direct get reports wrong sequence")
+                            + " ? 1 : 0))")
             .with(
                     "server.replica.DirectGetService",
                     "get.handle(call.request());",
-                    "get.handle(" + isActive("old messages of followers") + " && !hosted.node.isLeader()"
+                    "get.handle(" + isActive("follower returns stale message") + " && !hosted.node.isLeader()"
                             + " && server.env().now() % 2 == 0 ? new wavetank.core.api.ApiRequest.MessageGet(1, \"\", \"\") : call.request());")
             .with(
                     "consumer.PullRequestHandler",
                     ": env.outbox().isConnected(reply)",
-                    ": env.outbox().isConnected(reply) && !(" + isActive("next leader hears nobody")
+                    ": env.outbox().isConnected(reply) && !(" + isActive("new leader ignores pull requests")
                             + " && node.memberOrNull().view().term() > 1)")
             .with(
                     "server.handler.StreamApi",
                     "api.detailsPage(shown)",
-                    "(" + isActive("list without a last page")
+                    "(" + isActive("endless stream list")
                             + " ? new Page(all.size() + page.offset() + LIST_PAGE, page.offset(), LIST_PAGE) : api.detailsPage(shown))")
             .with(
                     "stream.PublishValidator",
                     "if (parse(expected) != lastSeq) {",
-                    "if (!" + isActive("expectation ignored") + " && parse(expected) != lastSeq) {")
+                    "if (!" + isActive("expected sequence ignored") + " && parse(expected) != lastSeq) {")
             .with(
                     "consumer.ConsumerNode",
                     "        state.applyAck(ack,",
-                    "        if (isLeader() || !" + isActive("acked on the leader") + ") state.applyAck(ack,")
+                    "        if (isLeader() || !" + isActive("ack applied only on the leader")
+                            + ") state.applyAck(ack,")
             .with(
                     "server.meta.MetaController",
                     "            state.put(op.assignment());\n            applyToStreamReplica(op.assignment(), false);",
-                    "            state.put(" + isActive("assigned by each")
+                    "            state.put(" + isActive("server-specific assignment")
                             + " ? op.assignment().withGroup(op.assignment().group()"
                             + ".withPreferred(server.self())) : op.assignment());\n            applyToStreamReplica(op.assignment(), false);")
             .with(
                     "server.meta.LeaderClusterView",
                     "        return override.servers().isEmpty() ? servers : filterByOverride(servers);",
                     "        java.util.Map<Object, ServerView> known = new java.util.HashMap<>();\n"
-                            + "        servers.forEach(server -> known.put(" + isActive("order of identities")
+                            + "        servers.forEach(server -> known.put(" + isActive("identity hash order")
                             + " ? new Object() : server.peer(), server));\n        return new ArrayList<>(known.values());")
             .loader();
 
@@ -132,14 +134,14 @@ class ClusterMutantsTest {
     @ParameterizedTest
     @CsvSource({
         "early ack, D1",
-        "acked on the leader, C1",
-        "deleted on the leader, D4",
-        "assigned by each, M1",
-        "expectation ignored, H2",
-        "read beside it, H1",
-        "old messages of followers, H1",
-        "next leader hears nobody, L3",
-        "list without a last page, L5",
+        "ack applied only on the leader, C1",
+        "delete applied only on the leader, D4",
+        "server-specific assignment, M1",
+        "expected sequence ignored, H2",
+        "direct get reports wrong sequence, H1",
+        "follower returns stale message, H1",
+        "new leader ignores pull requests, L3",
+        "endless stream list, L5",
     })
     void invariantDetectsMutant(String mutant, String invariant) throws ReflectiveOperationException {
         assertThat(satisfies(invariant, CLUSTER)).isTrue();
@@ -161,7 +163,7 @@ class ClusterMutantsTest {
     @Test
     void detectsIdentityHashOrderByRunningTwice() throws ReflectiveOperationException {
         assertThat(isDeterministic(1)).isTrue();
-        System.setProperty(MUTANT_PROPERTY, "order of identities");
+        System.setProperty(MUTANT_PROPERTY, "identity hash order");
         assertThat(isDeterministic(1) && isDeterministic(2) && isDeterministic(3))
                 .isFalse();
     }

@@ -53,8 +53,8 @@ final class CommandInvariants implements ClusterObserver {
                     MetaInvariants.GROUP,
                     List.of(),
                     client.server(),
-                    "an end of the command that has sent " + MAX_REPEATED_REQUESTS + " requests to " + subject,
-                    "it sends another one");
+                    "the command ends within " + MAX_REPEATED_REQUESTS + " requests to " + subject,
+                    "the command sent another request");
         }
     }
 }

@@ -112,8 +112,9 @@ final class ConsumerInvariants implements ClusterObserver {
                         group,
                         node,
                         view.self(),
-                        "acknowledged up to " + history.floorStream + " (" + history.floorConsumer + ")",
-                        "up to " + state.floorStream() + " (" + state.floorConsumer() + ")");
+                        "an ack floor of at least " + history.floorStream + " (consumer sequence "
+                                + history.floorConsumer + ")",
+                        "ack floor " + state.floorStream() + " (consumer sequence " + state.floorConsumer() + ")");
             }
             history.floorStream = state.floorStream();
             history.floorConsumer = state.floorConsumer();
@@ -148,7 +149,7 @@ final class ConsumerInvariants implements ClusterObserver {
                     group,
                     node,
                     server,
-                    "acknowledged ≤ delivered ≤ stored",
+                    "ack floor ≤ delivered sequence ≤ last stream sequence",
                     state.floorStream() + ", " + state.deliveredStream() + ", "
                             + streams.lastSeq(node.account(), node.stream()));
         }
@@ -189,7 +190,7 @@ final class ConsumerInvariants implements ClusterObserver {
                     group,
                     node,
                     server,
-                    "at most " + maxDeliver + " deliveries of " + message.streamSeq(),
+                    "at most " + maxDeliver + " deliveries of message " + message.streamSeq(),
                     "delivery " + message.delivered());
         }
         boolean replicated = node.memberOrNull() != null
@@ -201,8 +202,8 @@ final class ConsumerInvariants implements ClusterObserver {
                     group,
                     node,
                     server,
-                    "delivery " + message.consumerSeq() + " when it is committed",
-                    "it leaves before");
+                    "delivery " + message.consumerSeq() + " is sent after it is committed",
+                    "it was sent before the commit");
         }
     }
 
@@ -293,8 +294,8 @@ final class ConsumerInvariants implements ClusterObserver {
     }
 
     private static String describe(ConsumerState state) {
-        return "delivered " + state.deliveredStream() + " (" + state.deliveredConsumer() + "), acknowledged up to "
-                + state.floorStream() + " (" + state.floorConsumer() + "), open "
+        return "delivered " + state.deliveredStream() + " (consumer sequence " + state.deliveredConsumer()
+                + "), ack floor " + state.floorStream() + " (consumer sequence " + state.floorConsumer() + "), pending "
                 + state.pending().keySet();
     }
 
@@ -317,8 +318,8 @@ final class ConsumerInvariants implements ClusterObserver {
                         consumer.group().name(),
                         List.of(stream.group().name()),
                         replica.server(),
-                        "message " + seq + " given out by " + consumer.name() + " before " + last,
-                        "it never was");
+                        "message " + seq + " delivered by " + consumer.name() + " before message " + last,
+                        "the message was never delivered");
                 return;
             }
         }
@@ -346,7 +347,8 @@ final class ConsumerInvariants implements ClusterObserver {
                         consumer.group().name(),
                         List.of(stream.group().name()),
                         replica.server(),
-                        "message " + seq + (isPending ? " acknowledged" : " open") + " at " + consumer.name(),
+                        "message " + seq + (isPending ? " acknowledged" : " pending") + " on consumer "
+                                + consumer.name(),
                         describe(state));
                 return;
             }

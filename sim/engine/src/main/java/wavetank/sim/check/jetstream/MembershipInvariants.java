@@ -72,8 +72,8 @@ final class MembershipInvariants {
                         MetaInvariants.GROUP,
                         List.of(),
                         server,
-                        "no replica of " + hosted.name() + ", which is not assigned there",
-                        "there is one"));
+                        "no replica of " + hosted.name() + " on a server to which it is not assigned",
+                        "the server hosts a replica"));
             }
         }
     }
@@ -108,7 +108,12 @@ final class MembershipInvariants {
             List<Problem> problems) {
         if (replica == null) {
             problems.add(new Problem(
-                    Invariant.M4, group.name(), dependencies, server, "a replica of " + name, "there is none"));
+                    Invariant.M4,
+                    group.name(),
+                    dependencies,
+                    server,
+                    "the assigned replica of " + name,
+                    "the server has no replica"));
             return;
         }
         long members = member == null ? 1L << server : member.view().peers();
@@ -118,7 +123,7 @@ final class MembershipInvariants {
                     group.name(),
                     dependencies,
                     server,
-                    "members of " + name + " as assigned: " + serverNames(group.peerSet()),
+                    "the assigned members of " + name + ": " + serverNames(group.peerSet()),
                     serverNames(members)));
         }
     }

@@ -137,7 +137,12 @@ final class MetaInvariants implements ClusterObserver {
         String placementError = placements.validate(same ? before : null, assignment);
         if (!placementError.isEmpty()) {
             reporter.report(
-                    Invariant.M3, GROUP, List.of(), server, "a legal place for " + assignment.name(), placementError);
+                    Invariant.M3,
+                    GROUP,
+                    List.of(),
+                    server,
+                    "a valid placement for stream " + assignment.name(),
+                    placementError);
         }
         expectedState.put(assignment);
         if (deletedStreams.contains(identity(assignment))) {
@@ -146,8 +151,8 @@ final class MetaInvariants implements ClusterObserver {
                     GROUP,
                     List.of(),
                     server,
-                    "no " + assignment.name() + ": it was deleted",
-                    "it is back");
+                    "deleted stream " + assignment.name() + " stays deleted",
+                    "the stream was assigned again");
         }
     }
 
@@ -159,7 +164,7 @@ final class MetaInvariants implements ClusterObserver {
         }
         deletedStreams.add(identity(deleted));
         if (!isDeletionRequested(deleted) && !isWithinRollbackWindow(deleted.created())) {
-            reportUnrequestedDeletion(deleted, List.of(server), "it is deleted");
+            reportUnrequestedDeletion(deleted, List.of(server), "the meta log deleted the stream");
         }
     }
 
@@ -179,7 +184,7 @@ final class MetaInvariants implements ClusterObserver {
                 List.of(),
                 servers,
                 1,
-                stream.name() + " stays: nobody has asked for its deletion",
+                "stream " + stream.name() + " exists, because no client requested its deletion",
                 actual);
     }
 
@@ -189,7 +194,7 @@ final class MetaInvariants implements ClusterObserver {
         for (StreamAssignment stream :
                 replicas.hasMetaLeader() ? expectedState.streams() : List.<StreamAssignment>of()) {
             if (present.stream(stream.account(), stream.name()) == null && !isDeletionRequested(stream)) {
-                reportUnrequestedDeletion(stream, List.of(), "nobody knows of it");
+                reportUnrequestedDeletion(stream, List.of(), "the stream is missing from the assignments");
             }
         }
     }
@@ -263,16 +268,16 @@ final class MetaInvariants implements ClusterObserver {
         for (StreamAssignment stream : b.streams()) {
             Object other = byName.get(identity(stream));
             if (!stream.equals(other)) {
-                return other + " and " + stream;
+                return other + " versus " + stream;
             }
         }
         for (var consumer : b.consumers()) {
             Object other = byName.get(consumer.stream() + " > " + consumer.name());
             if (!consumer.equals(other)) {
-                return other + " and " + consumer;
+                return other + " versus " + consumer;
             }
         }
-        return a.streams().size() + " streams, " + a.consumers().size() + " consumers, and "
-                + b.streams().size() + ", " + b.consumers().size();
+        return a.streams().size() + " streams, " + a.consumers().size() + " consumers versus "
+                + b.streams().size() + " streams, " + b.consumers().size() + " consumers";
     }
 }

@@ -41,7 +41,7 @@ final class PlacementChecker {
     String validate(@Nullable StreamAssignment before, StreamAssignment next) {
         List<Integer> peers = next.group().peers();
         if (peers.stream().distinct().count() < peers.size()) {
-            return "a server twice: " + peers;
+            return "duplicate server in " + peers;
         }
         List<Integer> added = new ArrayList<>(peers);
         if (before != null) {
@@ -53,7 +53,7 @@ final class PlacementChecker {
         for (int peer : added) {
             ClusterSpec.Server server = cluster.spec().servers().get(peer);
             if ((removed >>> peer & 1) != 0) {
-                return server.name() + " is removed";
+                return server.name() + " was removed from the cluster";
             }
             String problem = isRefill ? "" : checkPlacement(server, next);
             if (!problem.isEmpty()) {
@@ -79,13 +79,13 @@ final class PlacementChecker {
         String requiredCluster =
                 placement == null || placement.cluster().isEmpty() ? homeCluster(stream) : placement.cluster();
         if (!requiredCluster.isEmpty() && !requiredCluster.equals(server.cluster())) {
-            return server.name() + " is in " + server.cluster() + ", not in " + requiredCluster;
+            return server.name() + " is in cluster " + server.cluster() + ", not in " + requiredCluster;
         }
         for (String tag : placement == null ? List.<String>of() : placement.tags()) {
             boolean excluded = tag.startsWith("!");
             boolean hasTag = server.tags().stream().anyMatch((excluded ? tag.substring(1) : tag)::equalsIgnoreCase);
             if (hasTag == excluded) {
-                return server.name() + " is not " + tag;
+                return server.name() + " does not satisfy tag " + tag;
             }
         }
         return "";
@@ -111,7 +111,7 @@ final class PlacementChecker {
             for (String tag : cluster.spec().servers().get(peer).tags()) {
                 if (tag.startsWith(prefix)) {
                     if (usedTags.contains(tag)) {
-                        return "two servers are " + tag;
+                        return "two servers share the unique tag " + tag;
                     }
                     usedTags.add(tag);
                 }

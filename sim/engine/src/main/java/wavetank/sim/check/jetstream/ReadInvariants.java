@@ -162,8 +162,8 @@ final class ReadInvariants implements ClusterObserver {
                     replica.group,
                     List.of(),
                     replica.server,
-                    "the message of sequence " + seq + " that clients know",
-                    "another one is read");
+                    "the message that clients saw earlier at sequence " + seq,
+                    "the read returned a different message");
         }
         checkFreshness(client, read, replica, seq);
         if (replica.isLeader()) {
@@ -193,7 +193,7 @@ final class ReadInvariants implements ClusterObserver {
                     replica.group,
                     replica.term,
                     replica.server,
-                    "message " + missed + ", which was there before the read",
+                    "message " + missed + ", which was acknowledged or read before this read",
                     seq == 0 ? "no message" : "message " + seq + " as the newest");
         }
     }
@@ -209,7 +209,7 @@ final class ReadInvariants implements ClusterObserver {
                     replica.group,
                     List.of(),
                     replica.server,
-                    "message " + missed + ", which that replica has shown to that client",
+                    "message " + missed + ", which this replica already returned to this client",
                     seq == 0 ? "no message" : "message " + seq + " as the newest");
         }
     }

@@ -142,14 +142,18 @@ final class StreamInvariants implements ClusterObserver {
             report(
                     Invariant.H1,
                     publish.group,
-                    "one message of sequence " + ack.seq(),
-                    "two were acknowledged under it");
+                    "one message with sequence " + ack.seq(),
+                    "two different messages were acknowledged with that sequence");
         }
         if (ack.duplicate()) {
             return;
         }
         if (publish.expected != ANY && ack.seq() != publish.expected + 1) {
-            report(Invariant.H2, publish.group, "a write right after " + publish.expected, "sequence " + ack.seq());
+            report(
+                    Invariant.H2,
+                    publish.group,
+                    "the sequence directly after " + publish.expected,
+                    "sequence " + ack.seq());
         }
         RealTimeOrder clientOrder =
                 clientOrders.computeIfAbsent(client.id() + " " + publish.group, c -> new RealTimeOrder());
@@ -281,8 +285,9 @@ final class StreamInvariants implements ClusterObserver {
                     group,
                     List.of(),
                     server,
-                    "an acknowledgment of " + ack.seq() + " when its entry is committed",
-                    "it is sent at commit " + node.member().view().commit());
+                    "sequence " + ack.seq() + " is acknowledged after its entry is committed",
+                    "it was acknowledged at commit index "
+                            + node.member().view().commit());
         }
     }
 
@@ -378,8 +383,8 @@ final class StreamInvariants implements ClusterObserver {
                         List.of(),
                         servers,
                         maxMissing,
-                        "all that was acknowledged in " + stream.name(),
-                        maxMissing + " acknowledged messages are gone");
+                        "all acknowledged messages are stored in " + stream.name(),
+                        maxMissing + " acknowledged messages are missing");
             }
         }
 
@@ -408,14 +413,14 @@ final class StreamInvariants implements ClusterObserver {
                 return ""; // the first sequence of an unused stream (0 or 1) does not depend on the log
             }
             if (!a.snapshot(0).equals(b.snapshot(0))) {
-                return a.snapshot(0) + " and " + b.snapshot(0);
+                return a.snapshot(0) + " versus " + b.snapshot(0);
             }
             for (long seq = a.firstSeq(); seq <= a.lastSeq(); seq++) {
                 StoredMessage message = a.get(seq);
                 StoredMessage other = b.get(seq);
                 boolean same = message == null ? other == null : other != null && message.equals(other);
                 if (!same) {
-                    return "message " + seq + ": " + message + " and " + other;
+                    return "message " + seq + ": " + message + " versus " + other;
                 }
             }
             return "";
@@ -432,8 +437,8 @@ final class StreamInvariants implements ClusterObserver {
                                 group,
                                 List.of(),
                                 replica.server(),
-                                "no message " + seq + ", which has been removed",
-                                "it is there");
+                                "deleted message " + seq + " stays deleted",
+                                "the message is stored");
                         return;
                     }
                 }
@@ -455,8 +460,8 @@ final class StreamInvariants implements ClusterObserver {
                             group,
                             List.of(),
                             current.get(0).server(),
-                            "id " + id + " once within " + window / Micros.SECOND + " s",
-                            "it is stored as " + before.seq() + " and " + seq);
+                            "message id " + id + " is stored once within " + window / Micros.SECOND + " s",
+                            "it is stored at sequences " + before.seq() + " and " + seq);
                     return;
                 }
             }
@@ -494,8 +499,8 @@ final class StreamInvariants implements ClusterObserver {
                         List.of(),
                         List.of(),
                         unpublished,
-                        "only messages that somebody has sent in " + stream.name(),
-                        unpublished + " that nobody has sent");
+                        "only published messages in " + stream.name(),
+                        unpublished + " stored messages were never published");
             }
             return unpublished;
         }

@@ -1,4 +1,7 @@
-/** TODO: describe the package. */
+/**
+ * Checkers of the stream, consumer and assignment invariants. The entry point is
+ * {@link wavetank.sim.check.jetstream.JetStreamChecker}.
+ */
 @NullMarked
 package wavetank.sim.check.jetstream;
 

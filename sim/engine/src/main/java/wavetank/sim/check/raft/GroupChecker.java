@@ -96,7 +96,7 @@ final class GroupChecker {
             churn.reset();
         } else if (churn.recordElection(now)) {
             reporter.setTime(now);
-            reporter.report(Invariant.L4, server, ElectionChurn.LIMIT_DESCRIPTION, "another one");
+            reporter.report(Invariant.L4, server, ElectionChurn.LIMIT_DESCRIPTION, "the limit was exceeded");
         }
     }
 
@@ -254,7 +254,7 @@ final class GroupChecker {
             reporter.report(
                     Invariant.S3,
                     server,
-                    "entry " + observed.lastIndex + " of term " + observed.lastTerm + " stays while it leads",
+                    "entry " + observed.lastIndex + " of term " + observed.lastTerm + " remains in the leader's log",
                     "term " + view.termAt(observed.lastIndex));
         }
     }
@@ -266,8 +266,8 @@ final class GroupChecker {
             reporter.report(
                     Invariant.S1,
                     List.of(other, server),
-                    reporter.serverName(other) + " alone leads in term " + term,
-                    reporter.serverName(server) + " leads too");
+                    reporter.serverName(other) + " is the only leader of term " + term,
+                    reporter.serverName(server) + " is also a leader");
         }
         checkVoters(view, server, term);
         if (!log.isComplete(view)) {
@@ -288,8 +288,8 @@ final class GroupChecker {
             reporter.report(
                     Invariant.S10,
                     server,
-                    "votes of " + reporter.serverNames(view.peers()) + " in term " + term,
-                    "a vote of " + reporter.serverNames(nonMembers));
+                    "votes only from " + reporter.serverNames(view.peers()) + " in term " + term,
+                    "a vote from " + reporter.serverNames(nonMembers));
         }
     }
 
@@ -305,7 +305,11 @@ final class GroupChecker {
         long index = view.commit();
         long term = view.termAt(index);
         if (term != view.term()) {
-            reporter.report(Invariant.S6, server, "an entry of term " + view.term(), "term " + term);
+            reporter.report(
+                    Invariant.S6,
+                    server,
+                    "the leader commits an entry of its own term " + view.term(),
+                    "it committed an entry of term " + term);
         }
         boolean allKnown = !adding && Long.bitCount(view.peers()) >= view.clusterSize();
         boolean hasQuorum = isOnQuorum(index, term, before.peers, before.quorum)
@@ -317,8 +321,9 @@ final class GroupChecker {
             reporter.report(
                     Invariant.S6,
                     server,
-                    "entry " + index + " in " + view.quorumSize() + " logs of " + reporter.serverNames(view.peers()),
-                    "in those of " + reporter.serverNames(holders(index, term)));
+                    "entry " + index + " is stored on " + view.quorumSize() + " of "
+                            + reporter.serverNames(view.peers()),
+                    "it is stored on " + reporter.serverNames(holders(index, term)));
         }
     }
 
@@ -380,7 +385,7 @@ final class GroupChecker {
             reporter.report(
                     Invariant.S8,
                     server,
-                    "a snapshot of what is applied",
+                    "snapshot index ≤ applied index",
                     "snapshot " + view.snapshotIndex() + ", applied " + view.applied());
             waivers.setSnapshotLost(false);
         }

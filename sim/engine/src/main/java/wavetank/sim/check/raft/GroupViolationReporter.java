@@ -51,6 +51,6 @@ final class GroupViolationReporter {
         for (long remaining = set; remaining != 0; remaining &= remaining - 1) {
             names.append(names.isEmpty() ? "" : ", ").append(serverName(Long.numberOfTrailingZeros(remaining)));
         }
-        return names.isEmpty() ? "nobody" : names.toString();
+        return names.isEmpty() ? "none" : names.toString();
     }
 }

@@ -100,12 +100,13 @@ final class LogInvariants {
                 server,
                 "entry " + first + " of term " + expected + ", committed in term " + slot.committedIn
                         + ", in the log of the leader of term " + view.term(),
-                describeMissing(view, first) + (lost == 1 ? "" : ", and so on to " + last + " (" + lost + " entries)"));
+                describeMissing(view, first)
+                        + (lost == 1 ? "" : "; entries up to " + last + " are missing (" + lost + " entries)"));
     }
 
     private static String describeMissing(RaftView view, long index) {
         long term = view.termAt(index);
-        return term == 0 ? "its log ends at " + view.lastIndex() : "it has one of term " + term;
+        return term == 0 ? "the leader's log ends at index " + view.lastIndex() : "the leader's entry has term " + term;
     }
 
     private boolean isRequiredOfLeader(long term, long index) {
@@ -128,7 +129,10 @@ final class LogInvariants {
         if (view.commit() < observed.commit) {
             if (view.lastIndex() != 0 && !isReplaying(view)) {
                 reporter.report(
-                        Invariant.S5, server, "a commit of at least " + observed.commit, "commit " + view.commit());
+                        Invariant.S5,
+                        server,
+                        "a commit index of at least " + observed.commit,
+                        "commit index " + view.commit());
             }
             observed.comparedCommit = Math.min(observed.comparedCommit, view.commit());
         }

@@ -52,8 +52,8 @@ final class MembershipChangeTracker {
             reporter.report(
                     Invariant.S9,
                     view.self(),
-                    "one uncommitted change of the peer set",
-                    changes.size() + ", at " + changes + ", commit " + view.highestKnownCommit());
+                    "at most one uncommitted membership change",
+                    changes.size() + " changes at indexes " + changes + ", commit index " + view.highestKnownCommit());
         }
     }
 

@@ -1,4 +1,7 @@
-/** TODO: describe the package. */
+/**
+ * Checkers of the Raft invariants, and the waivers of each group. The entry point is
+ * {@link wavetank.sim.check.raft.RaftChecker}.
+ */
 @NullMarked
 package wavetank.sim.check.raft;
 

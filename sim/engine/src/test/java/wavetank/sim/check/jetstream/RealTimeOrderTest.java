@@ -35,26 +35,26 @@ class RealTimeOrderTest {
     static Stream<Arguments> histories() {
         return Stream.of(
                 Arguments.of(
-                        "one after the other", true, List.of(Op.write(1, 2, 1), Op.write(3, 4, 2), Op.read(5, 6, 2))),
+                        "sequential operations", true, List.of(Op.write(1, 2, 1), Op.write(3, 4, 2), Op.read(5, 6, 2))),
+                Arguments.of("concurrent writes in either order", true, List.of(Op.write(1, 9, 2), Op.write(2, 8, 1))),
                 Arguments.of(
-                        "writes at the same time, in either order",
-                        true,
-                        List.of(Op.write(1, 9, 2), Op.write(2, 8, 1))),
-                Arguments.of(
-                        "a read during a write sees the old or the new",
+                        "a read during a write sees the old or the new value",
                         true,
                         List.of(Op.write(1, 2, 1), Op.write(3, 9, 2), Op.read(4, 5, 1), Op.read(6, 7, 2))),
                 Arguments.of(
-                        "a later write before an earlier one", false, List.of(Op.write(1, 2, 2), Op.write(3, 4, 1))),
+                        "a later write is ordered before an earlier one",
+                        false,
+                        List.of(Op.write(1, 2, 2), Op.write(3, 4, 1))),
                 Arguments.of(
-                        "a stale read: the write had been answered",
+                        "a stale read after the write completed",
                         false,
                         List.of(Op.write(1, 2, 1), Op.write(3, 4, 2), Op.read(5, 6, 1))),
                 Arguments.of(
-                        "new, then old again, while the write is under way",
+                        "reads return the new and then the old value during a write",
                         false,
                         List.of(Op.write(1, 2, 1), Op.write(3, 9, 2), Op.read(4, 5, 2), Op.read(6, 7, 1))),
-                Arguments.of("read before it is written", false, List.of(Op.read(1, 2, 1), Op.write(3, 4, 1))));
+                Arguments.of(
+                        "a value is read before it is written", false, List.of(Op.read(1, 2, 1), Op.write(3, 4, 1))));
     }
 
     @ParameterizedTest(name = "{0}")

@@ -85,7 +85,7 @@ final class PowerFailureTest {
                 "ORDERS (S-R3F-abc)",
                 List.of("n1", "n3"),
                 "entry 7",
-                "its log ends at 6",
+                "the leader's log ends at index 6",
                 List.of("F1 10s kill n1"),
                 "./wavetank run orders.yaml --seed 42 --until 1m7.304118s",
                 "./wavetank shrink orders.yaml --seed 42");
@@ -95,7 +95,7 @@ final class PowerFailureTest {
                         "  group: ORDERS (S-R3F-abc)",
                         "  servers: n1, n3",
                         "  expected: entry 7",
-                        "  actual: its log ends at 6",
+                        "  actual: the leader's log ends at index 6",
                         "  faults: F1 10s kill n1",
                         "  repeat: ./wavetank run orders.yaml --seed 42 --until 1m7.304118s",
                         "  reduce: ./wavetank shrink orders.yaml --seed 42");
