@@ -35,7 +35,7 @@ public sealed interface ApiResponse {
 
     record Consumer(String type, ConsumerInfo info) implements ApiResponse {}
 
-    /** The response to a pause request. {@code until} is the pause deadline, or {@link wavetank.core.api.common.ApiTime#ZERO} if not paused. */
+    /** The response to a pause request. {@code until} is the pause deadline, or {@code ApiTime.ZERO} if not paused. */
     record ConsumerPause(Instant until, long remainingNanos) implements ApiResponse {}
 
     /** The response to an unpin request. */

@@ -36,7 +36,7 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
 
     /** A message matched with its recipient. {@code request} is null for a push consumer. */
     private record PreparedDelivery(
-            PendingMessages.NextMessage next, Delivery buildDelivery, @Nullable PullRequest request) {}
+            PendingMessages.NextMessage next, Delivery delivery, @Nullable PullRequest request) {}
 
     private final ConsumerNode node;
     private final ServerContext env;
@@ -58,7 +58,7 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
 
     private long delayedUntil;
     private long pausedUntil;
-    private long wakeAt = NEVER;
+    private long timerAt = NEVER;
     private boolean running;
     private boolean stopped;
 
@@ -219,9 +219,7 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
         long delay = pacer == null ? 0 : pacer.delay(prepared.next().message().timeMicros());
         return limit == null
                 ? delay
-                : delay
-                        + limit.reserve(
-                                env.now() + delay, prepared.buildDelivery().size());
+                : delay + limit.reserve(env.now() + delay, prepared.delivery().size());
     }
 
     private Delivery buildDelivery(PendingMessages.NextMessage next) {
@@ -252,7 +250,7 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
         PushTarget target = push;
         PullRequest request = prepared.request();
         Inbox to = request != null ? request.reply : target != null ? target.inbox() : Inbox.NONE;
-        UncommittedDeliveries.Message message = new UncommittedDeliveries.Message(to, prepared.buildDelivery());
+        UncommittedDeliveries.Message message = new UncommittedDeliveries.Message(to, prepared.delivery());
         boolean awaitsQuorum = requiresQuorum();
         if (awaitsQuorum) {
             uncommitted.add(message);
@@ -265,7 +263,7 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
         if (request != null) {
             pulls.onServed(request);
         } else if (target != null) {
-            target.onSent(prepared.buildDelivery().size(), usesFlowControlAcks() && pending.isFull(), env.now());
+            target.onSent(prepared.delivery().size(), usesFlowControlAcks() && pending.isFull(), env.now());
         }
     }
 
@@ -334,11 +332,11 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
     }
 
     /** Handles an acknowledgment and confirms it to {@code reply}, if set. */
-    void onAck(Acknowledgment ackSubject, Inbox reply) {
+    void onAck(Acknowledgment ack, Inbox reply) {
         inactivity.recordActivity(env.now());
-        boolean mayUnblock = acks.handle(ackSubject, reply, env.now());
-        if (ackSubject.kind() == AckKind.NEXT) {
-            onNext(ackSubject.next(), reply);
+        boolean mayUnblock = acks.handle(ack, reply, env.now());
+        if (ack.kind() == AckKind.NEXT) {
+            onNext(ack.next(), reply);
         } else if (mayUnblock) {
             deliverAvailable();
         } else {
@@ -424,18 +422,18 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
 
     private void arm() {
         long due = nextDeadline();
-        if (!stopped && due < wakeAt) {
-            wakeAt = due;
+        if (!stopped && due < timerAt) {
+            timerAt = due;
             long at = due;
             env.scheduler().schedule(Math.max(0, due - env.now()), () -> onTimer(at));
         }
     }
 
     private void onTimer(long due) {
-        if (stopped || due != wakeAt) {
+        if (stopped || due != timerAt) {
             return;
         }
-        wakeAt = NEVER;
+        timerAt = NEVER;
         long now = env.now();
         if (pausedUntil == 0 && nextDeadline() > now) {
             // The deadline moved after the timer was armed.

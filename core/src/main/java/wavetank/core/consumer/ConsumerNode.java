@@ -153,8 +153,8 @@ public final class ConsumerNode implements StateMachine, PendingMessages.ChangeL
     }
 
     /**
-     * Ends all waiting pull requests with a 409 status. If {@code includePending} is set, the status includes their unfilled
-     * message and byte counts.
+     * Ends all waiting pull requests with a 409 status. If {@code includePending} is set, the status includes their
+     * unfilled message and byte counts.
      */
     public void terminatePullRequests(String reason, boolean includePending) {
         ConsumerLeader leader = leaderState;

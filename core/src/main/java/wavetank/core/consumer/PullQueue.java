@@ -171,8 +171,8 @@ final class PullQueue {
     }
 
     /**
-     * Returns whether the request can receive the message, and removes the request if not. If {@code isUnpinned} is set,
-     * the client is pinned first, even if it has unsubscribed.
+     * Returns whether the request can receive the message, and removes the request if not. If {@code isUnpinned} is
+     * set, the client is pinned first, even if it has unsubscribed.
      */
     private boolean tryAccept(PullRequest request, int bytes, boolean isUnpinned) {
         if (isUnpinned) {

@@ -84,8 +84,8 @@ final class CounterHandler {
     }
 
     /**
-     * Returns the message to store, with the new total as its payload. The total is tracked until {@link #onApplied}. The
-     * message must have passed validation.
+     * Returns the message to store, with the new total as its payload. The total is tracked until {@link #onApplied}.
+     * The message must have passed validation.
      */
     PublishRequest applyIncrement(StreamConfig config, PublishRequest publish) {
         Total before = config.allowMsgCounter() ? currentTotal(publish.subject()) : null;

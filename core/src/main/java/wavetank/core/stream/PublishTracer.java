@@ -88,7 +88,9 @@ final class PublishTracer {
         }
     }
 
-    /** Reports a rejected or duplicate message. {@code isUnreplicated} selects the wording of an unreplicated stream. */
+    /**
+     * Reports a rejected or duplicate message. {@code isUnreplicated} selects the wording of an unreplicated stream.
+     */
     void onDeclined(
             StreamConfig config, PublishRequest publish, ValidationResult.Declined result, boolean isUnreplicated) {
         PublishTrace trace = publish.trace();

@@ -125,7 +125,9 @@ final class PublishValidator {
         return ValidationResult.ACCEPTED;
     }
 
-    /** Returns whether a sourced message is valid. Expectation headers are ignored because they applied to the origin. */
+    /**
+     * Returns whether a sourced message is valid. Expectation headers are ignored because they applied to the origin.
+     */
     boolean acceptsSourced(StreamConfig config, PublishRequest publish) {
         return checkSealedAndSize(config, publish) == null
                 && counters.validateTotal(config, publish) == null

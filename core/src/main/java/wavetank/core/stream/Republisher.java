@@ -34,8 +34,8 @@ final class Republisher {
     }
 
     /**
-     * Republishes a stored message if it matches the configuration. {@code previousSubjectSeq} is the previous sequence on
-     * its subject, or 0.
+     * Republishes a stored message if it matches the configuration. {@code previousSubjectSeq} is the previous sequence
+     * on its subject, or 0.
      */
     void onStored(StoredMessage message, long previousSubjectSeq, WallClock clock) {
         Republish republish = store.config().republish();

@@ -23,7 +23,7 @@ public interface StreamListener {
     /** Called after a message is stored. */
     void onStored(StreamNode stream, StoredMessage message);
 
-    /** Called after messages may have been removed. None remain below {@link wavetank.core.stream.store.StreamStore#firstSeq()}. */
+    /** Called after messages may have been removed. None remain below the store's first sequence. */
     void onRemoved(StreamNode stream);
 
     /** Called after a single message is deleted explicitly or by a limit. */

@@ -56,8 +56,8 @@ public final class MessageBlockCorruption {
     /**
      * Reads the blocks at startup and truncates the corrupt ones.
      *
-     * @param hasValidIndex whether the previous process shut down cleanly, in which case its index is trusted and payload
-     *     corruption goes undetected
+     * @param hasValidIndex whether the previous process shut down cleanly, in which case its index is trusted and
+     *     payload corruption goes undetected
      * @return the number of messages lost
      */
     public long recover(StreamStore store, boolean hasValidIndex) {

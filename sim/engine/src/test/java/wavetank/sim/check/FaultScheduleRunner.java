@@ -299,9 +299,9 @@ final class FaultScheduleRunner {
         }
     }
 
-    private void slow(int from, int to, long twentieths) {
+    private void slow(int from, int to, long latencySteps) {
         if (from != to) {
-            simulation.setLatency(from, to, Latency.fixed(twentieths * 50 * MILLISECOND));
+            simulation.setLatency(from, to, Latency.fixed(latencySteps * 50 * MILLISECOND));
         }
     }
 
@@ -425,8 +425,9 @@ final class FaultScheduleRunner {
     }
 
     /**
-     * Over links that take so long there and back that whoever refuses a vote stands before it hears who has won, two members with the longest
-     * logs may unseat each other for minutes, as on real servers (sim/conformance/membership). That has to end when links are fair.
+     * Switches to LAN latencies and returns whether the group then converges. On very slow links, a member that rejects
+     * a vote campaigns before it learns the winner, so the two members with the longest logs can depose each other for
+     * minutes. Real servers do the same (see sim/conformance/membership).
      */
     private boolean convergesOnLan() {
         if (network == FaultSchedule.NetworkProfile.LAN) {

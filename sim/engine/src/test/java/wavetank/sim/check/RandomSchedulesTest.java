@@ -49,7 +49,7 @@ class RandomSchedulesTest {
     }
 
     @Property(tries = 60, shrinking = ShrinkingMode.BOUNDED)
-    void serverViolatesNoInvariantWithoutDataLossOrMembershipChanges(@ForAll("quiet") FaultSchedule schedule) {
+    void serverViolatesNoInvariantWithoutDataLossOrMembershipChanges(@ForAll("stable") FaultSchedule schedule) {
         assertThat(FaultScheduleRunner.run(schedule)).isEmpty();
     }
 
@@ -62,14 +62,15 @@ class RandomSchedulesTest {
     @Property(tries = 2_000, shrinking = ShrinkingMode.BOUNDED)
     @Tag("campaign")
     void serverViolatesNoInvariantWithoutDataLossOrMembershipChangesInLongCampaign(
-            @ForAll("quiet") FaultSchedule schedule) {
+            @ForAll("stable") FaultSchedule schedule) {
         assertThat(FaultScheduleRunner.run(schedule)).isEmpty();
     }
 
     /**
-     * nats-server 2.14.5 has gaps here ({@code SpeculativeMembershipProtocol}, sim/conformance/membership): two changes at once (S9) in 5 of 1,000 schedules; a
-     * member whose own removal is in flight does not stand, not even if only its log is long enough to win (L1), in 1 of 1,000; S4 or S6 in 2 of
-     * 10,000; S1, S2 or L2 in less. Each time the checker has seen the gap that it comes from.
+     * nats-server 2.14.5 has known defects here (see {@code SpeculativeMembershipProtocol} and
+     * sim/conformance/membership). Two concurrent changes (S9) occur in 5 of 1,000 schedules. A member with the only
+     * sufficient log does not campaign during its own removal (L1) in 1 of 1,000. S4 or S6 fail in 2 of 10,000, and S1,
+     * S2 or L2 less often. In every case the checker must have detected the underlying defect.
      */
     @Property(tries = 60, shrinking = ShrinkingMode.BOUNDED)
     void serverShowsOnlyKnownDefectsWithoutDataLoss(@ForAll("server") FaultSchedule schedule) {
@@ -157,7 +158,7 @@ class RandomSchedulesTest {
         assertThat(FaultScheduleRunner.run(schedule)).isEmpty();
     }
 
-    /** sim/conformance/membership, {@code NewcomerThatNobodyAddedIsElected}. */
+    /** Corresponds to {@code NewcomerThatNobodyAddedIsElected} in sim/conformance/membership. */
     @Example
     void laggingPeersMayElectNonMember() {
         List<Step> steps = List.of(
@@ -174,7 +175,10 @@ class RandomSchedulesTest {
         assertAnomaly(schedule, Invariant.S4);
     }
 
-    /** Who has the snapshot must start over then: sim/conformance/membership, {@code ResetKeepsTheIndexOfTheSnapshot}. */
+    /**
+     * The member with the snapshot must then reset its log; see {@code ResetKeepsTheIndexOfTheSnapshot} in
+     * sim/conformance/membership.
+     */
     @Example
     void detectsLeaderMissingEntriesHeldOnlyInSnapshot() {
         List<Step> steps = List.of(
@@ -234,7 +238,7 @@ class RandomSchedulesTest {
     }
 
     @Provide
-    Arbitrary<FaultSchedule> quiet() {
+    Arbitrary<FaultSchedule> stable() {
         return schedules(RaftProfile.V2_14_5, kind -> !kind.changesMembers() && !kind.losesData());
     }
 

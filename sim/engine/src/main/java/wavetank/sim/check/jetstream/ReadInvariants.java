@@ -45,9 +45,9 @@ final class ReadInvariants implements ClusterObserver {
         }
     }
 
-    /** A read awaiting its response. {@code readTarget} is a sequence, {@link #NEWEST} or {@link #OTHER}. */
+    /** A read awaiting its response. {@code target} is a sequence, {@link #NEWEST} or {@link #OTHER}. */
     private record PendingRead(
-            long invokedAt, String account, String stream, long readTarget, List<ServingReplica> servingReplicas) {}
+            long invokedAt, String account, String stream, long target, List<ServingReplica> servingReplicas) {}
 
     /** The newest sequence that a replica has returned to a client. */
     private record LastRead(StreamNode node, long seq) {}
@@ -155,8 +155,8 @@ final class ReadInvariants implements ClusterObserver {
     }
 
     private void checkFound(
-            long now, SimClient client, PendingRead read, ServingReplica replica, long seq, long message) {
-        if (!replica.history.recordRead(seq, message)) {
+            long now, SimClient client, PendingRead read, ServingReplica replica, long seq, long messageKey) {
+        if (!replica.history.recordRead(seq, messageKey)) {
             reporter.report(
                     Invariant.H1,
                     replica.group,
@@ -175,7 +175,7 @@ final class ReadInvariants implements ClusterObserver {
     private void checkFreshness(SimClient client, PendingRead read, ServingReplica replica, long seq) {
         if (replica.isLeader()) {
             checkLeaderRead(read, replica, seq);
-        } else if (read.readTarget == NEWEST) {
+        } else if (read.target == NEWEST) {
             checkMonotonicRead(client, replica, seq);
         }
     }
@@ -183,10 +183,10 @@ final class ReadInvariants implements ClusterObserver {
     private void checkLeaderRead(PendingRead read, ServingReplica replica, long seq) {
         long before = replica.history.order.highestCompletedBefore(read.invokedAt);
         long missed = 0;
-        if (read.readTarget == NEWEST) {
+        if (read.target == NEWEST) {
             missed = replica.history.firstRetained(seq, before);
-        } else if (seq == 0 && read.readTarget != OTHER && read.readTarget <= before) {
-            missed = replica.history.firstRetained(read.readTarget - 1, read.readTarget);
+        } else if (seq == 0 && read.target != OTHER && read.target <= before) {
+            missed = replica.history.firstRetained(read.target - 1, read.target);
         }
         if (missed > 0) {
             reporter.reportStaleRead(

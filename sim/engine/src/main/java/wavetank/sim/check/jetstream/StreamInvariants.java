@@ -35,7 +35,7 @@ final class StreamInvariants implements ClusterObserver {
     /** A publish awaiting its response. */
     private static final class PendingPublish {
         final long invokedAt;
-        final long message;
+        final long messageKey;
 
         /** The last sequence that the publisher expects, or {@link #ANY}. */
         final long expected;
@@ -46,9 +46,9 @@ final class StreamInvariants implements ClusterObserver {
 
         String group = "";
 
-        PendingPublish(long invokedAt, long message, long expected) {
+        PendingPublish(long invokedAt, long messageKey, long expected) {
             this.invokedAt = invokedAt;
-            this.message = message;
+            this.messageKey = messageKey;
             this.expected = expected;
         }
     }
@@ -100,10 +100,11 @@ final class StreamInvariants implements ClusterObserver {
         if (subject.startsWith(PURGE) || subject.startsWith(DELETE)) {
             onRemovalRequested(client.account(), subject.substring(subject.lastIndexOf('.') + 1));
         } else if (!isApiSubject(subject)) {
-            long message = MessageKey.of(headers, payload);
-            published.add(message);
+            long messageKey = MessageKey.of(headers, payload);
+            published.add(messageKey);
             if (request != 0) {
-                pendingPublishes.put(key(client, request), new PendingPublish(now, message, parseExpectedSeq(headers)));
+                pendingPublishes.put(
+                        key(client, request), new PendingPublish(now, messageKey, parseExpectedSeq(headers)));
             }
         }
     }
@@ -138,7 +139,7 @@ final class StreamInvariants implements ClusterObserver {
         if (publish == null || stream == null || !(response instanceof ApiResponse.PubAck ack)) {
             return;
         }
-        if (!stream.recordAck(ack.seq(), publish.message)) {
+        if (!stream.recordAck(ack.seq(), publish.messageKey)) {
             report(
                     Invariant.H1,
                     publish.group,
