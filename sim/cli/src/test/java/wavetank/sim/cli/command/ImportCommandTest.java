@@ -77,7 +77,7 @@ final class ImportCommandTest {
                         .out())
                 .contains("quorum 2 of 3, cannot tolerate another failure; e1 is leader");
         assertThat(CliResult.run("explain", "-f", scenario, "leader", "ORDERS").out())
-                .contains("ORDERS: e3 is leader");
+                .contains("ORDERS: e3 has been leader");
         assertThat(CliResult.run("explain", "-f", scenario, "peer-remove", "w1").out())
                 .contains("Removing w1 from west");
     }
