@@ -8,7 +8,7 @@ import wavetank.core.stream.store.StreamStore;
 
 /**
  * The count of messages that a consumer has not yet delivered (NATS {@code npc}). As in nats-server, it is updated from
- * notifications and can therefore drift from the store. Each {@code next} parameter is the first undelivered stream
+ * notifications and can therefore drift from the store. Each {@code nextSeq} parameter is the first undelivered stream
  * sequence.
  */
 final class NumPendingCounter {

@@ -158,7 +158,7 @@ class RandomSchedulesTest {
         assertThat(FaultScheduleRunner.run(schedule)).isEmpty();
     }
 
-    /** Corresponds to {@code NewcomerThatNobodyAddedIsElected} in sim/conformance/membership. */
+    /** Corresponds to {@code TestDefectNewcomerThatNobodyAddedIsElected} in sim/conformance/membership. */
     @Example
     void laggingPeersMayElectNonMember() {
         List<Step> steps = List.of(
@@ -176,7 +176,7 @@ class RandomSchedulesTest {
     }
 
     /**
-     * The member with the snapshot must then reset its log; see {@code ResetKeepsTheIndexOfTheSnapshot} in
+     * The member with the snapshot must then reset its log; see {@code TestDefectResetKeepsTheIndexOfTheSnapshot} in
      * sim/conformance/membership.
      */
     @Example
