@@ -122,7 +122,7 @@
   <profiles>
     <profile>
       <!-- Adds the OpenSearch comparison, whose dependencies take 25 MB. -->
-      <id>peers</id>
+      <id>opensearch</id>
       <dependencies>
         <!-- Transitive dependencies are excluded; only those that the task queue uses are listed. -->
         <dependency>
@@ -221,14 +221,14 @@
             <artifactId>build-helper-maven-plugin</artifactId>
             <executions>
               <execution>
-                <id>peers</id>
+                <id>opensearch</id>
                 <phase>generate-sources</phase>
                 <goals>
                   <goal>add-source</goal>
                 </goals>
                 <configuration>
                   <sources>
-                    <source>src/peers/java</source>
+                    <source>src/opensearch/java</source>
                   </sources>
                 </configuration>
               </execution>

@@ -338,7 +338,7 @@ func TestDefectSecondChangeWhileFirstIsInFlight(t *testing.T) {
 
 // S1, S4, S6. The same follower does not revert the change when it is truncated. Its peer set lacks a peer until
 // the new leader's peer state commits.
-func TestDefectChangeThatIsCutStaysInForce(t *testing.T) {
+func TestDefectTruncatedChangeIsNotReverted(t *testing.T) {
 	net := newManualNet(t, 7, 7)
 	a, b, c := net.nodes[0], net.nodes[1], net.nodes[2]
 	net.elected()
@@ -404,7 +404,7 @@ func TestDefectAcknowledgmentOfARemovedPeerCounts(t *testing.T) {
 // S1, S2, S4, S5. A peer state that commits after a later removal was stored reverts that removal. Leader and
 // followers then disagree on the membership. After one more removal two disjoint majorities exist, and two leaders
 // of one term commit different entries.
-func TestDefectOlderPeerStateTakesAChangeBack(t *testing.T) {
+func TestDefectOlderPeerStateRevertsChange(t *testing.T) {
 	net := newManualNet(t, 3, 3)
 	a, b, c := net.nodes[0], net.nodes[1], net.nodes[2]
 

@@ -54,7 +54,7 @@ public final class Report {
     private void measure(BenchmarkTarget benchmarkTarget) throws RunnerException {
         BenchmarkTarget.BenchmarkRef baselineRef = benchmarkTarget.baseline();
         if (baselineRef != null && baselineRef.className().isEmpty()) {
-            return; // some baselines are built only with the Maven profile "peers"
+            return; // the OpenSearch baseline is built only with the Maven profile "opensearch"
         }
         BenchmarkRunner.Score score = runner.measure(benchmarkTarget.benchmark());
         BenchmarkRunner.Score baseline = baselineRef == null ? null : runner.measure(baselineRef);

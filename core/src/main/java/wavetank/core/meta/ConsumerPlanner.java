@@ -153,8 +153,8 @@ public final class ConsumerPlanner {
     }
 
     /**
-     * Keeps the existing pause, which only a pause request changes. Clustered servers lose the API level that the pause
-     * requires; standalone servers keep it.
+     * Keeps the existing pause deadline, which only a pause request changes. As in NATS, only a standalone server then
+     * recomputes the required API level to account for the pause.
      */
     private ConsumerConfig keepingPause(ConsumerConfig old, ConsumerConfig next) {
         ConsumerConfigBuilder builder = next.toBuilder().pauseUntil(old.pauseUntil());

@@ -251,7 +251,10 @@ final class SourceConfigValidator {
         return null;
     }
 
-    /** Returns whether a reflexive relation also holds for a second element of the list. */
+    /**
+     * Returns whether more than one transform satisfies the predicate. The transform being compared always matches
+     * itself.
+     */
     private static boolean matchesAnother(List<SubjectTransform> transforms, Predicate<SubjectTransform> relation) {
         return transforms.stream().filter(relation).count() > 1;
     }

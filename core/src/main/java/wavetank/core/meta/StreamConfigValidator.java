@@ -260,8 +260,8 @@ final class StreamConfigValidator {
     }
 
     /**
-     * Returns whether a republish from {@code >} to {@code >} stands for the destination of the transform of the
-     * stream's only subject, which NATS calls an implicit republish.
+     * Returns whether this is what NATS calls an implicit republish: it maps {@code >} to {@code >}, and the stream's
+     * only subject has a transform. The transform's destination is then republished.
      */
     static boolean isImplicitRepublish(Republish republish, StreamConfig config) {
         SubjectTransform transform = config.subjectTransform();

@@ -54,6 +54,7 @@ public interface RaftMember {
     /** Starts an election after 50 ms (NATS {@code CampaignImmediately}). */
     void campaignImmediately();
 
+    /** Sets whether the node is an observer, which votes but never campaigns. */
     void setObserver(boolean observer);
 
     /**
@@ -74,9 +75,8 @@ public interface RaftMember {
     /** Assigns and replicates the peer set if this node is the leader (NATS {@code ProposeKnownPeers}). */
     void proposeKnownPeers(long peers);
 
+    /** Sets the cluster size, to at least 2, if no leader has been known yet (NATS {@code AdjustBootClusterSize}). */
     void adjustBootClusterSize(int clusterSize);
-
-    void adjustClusterSize(int clusterSize);
 
     /** Defers commits until {@link #resumeApply}. A leader steps down first (NATS {@code PauseApply}). */
     void pauseApply();

@@ -116,7 +116,7 @@ public final class JetStreamServer {
                 ? new TextbookReassignmentPolicy()
                 : new NatsReassignmentPolicy();
 
-        // State that the layers above share.
+        // State shared by the other components.
         this.meta = new MetaGroup(env, nodes, policy);
         this.replicas = new ReplicaRegistry(runtime, this::onReservationChanged);
         this.usage = new AccountUsageTracker(server, replicas, meta);

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * Compact storage for the commit index that was sent with each log entry.
  *
  * <p>Each slot holds the offset {@code index - 1 - commit}, which is the number of append entries that were in flight.
- * One byte per slot is usually enough; more are allocated on demand. A null instance means that all offsets are 0.
+ * One byte per slot is usually enough; more are allocated on demand. A null reference means that all offsets are 0.
  */
 final class CommitOffsets {
     /** Indexed by base-256 digit (least significant first), then by slot. */

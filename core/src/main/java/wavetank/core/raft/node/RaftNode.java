@@ -263,15 +263,4 @@ public final class RaftNode extends RaftState {
             members.setClusterSize(Math.max(MIN_CLUSTER_SIZE, clusterSize));
         }
     }
-
-    /**
-     * Sets the cluster size, to at least 2, and replicates it if this node is the leader (NATS
-     * {@code AdjustClusterSize}).
-     */
-    public void adjustClusterSize(long now, int clusterSize, RaftEffects out) {
-        if (role() == Role.LEADER) {
-            members.setClusterSize(Math.max(MIN_CLUSTER_SIZE, clusterSize));
-            Replicator.appendPeerState(this, now, out);
-        }
-    }
 }

@@ -411,7 +411,7 @@ public abstract class RaftState implements RaftView {
         vote = (byte) savedVote;
     }
 
-    /** Settles the start-up flags once the log is replayed: a node that has data is neither new nor scaling up. */
+    /** Updates the start-up flags after log replay: a node that has data is neither new nor scaling up. */
     void finishReplay() {
         initializing &= lastIndex == 0;
         scaleUp &= initializing;

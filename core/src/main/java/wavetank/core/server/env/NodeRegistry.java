@@ -94,7 +94,7 @@ public final class NodeRegistry {
         }
     }
 
-    /** Marks the servers offline that have been silent for longer than {@link #ORPHAN_AFTER}. */
+    /** Marks as offline every server that has not reported for longer than {@link #ORPHAN_AFTER}. */
     public void markOrphansOffline(int self, long now) {
         for (NodeInfo node : nodes.clone()) {
             if (node != null && node.peer() != self && now - node.lastSeenAt() > ORPHAN_AFTER) {

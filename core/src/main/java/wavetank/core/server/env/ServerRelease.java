@@ -1,7 +1,7 @@
 package wavetank.core.server.env;
 
 /**
- * The version and API level that a server reports. Differences in behaviour are in
+ * The version and API level that a server reports. Differences in behavior are in
  * {@link wavetank.core.raft.RaftProfile}.
  */
 public enum ServerRelease {

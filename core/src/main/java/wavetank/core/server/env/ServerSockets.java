@@ -109,13 +109,13 @@ public interface ServerSockets {
     /** Returns the traffic received on closed client connections. */
     DataStats closedClientsIn();
 
-    /** Returns the same traffic for one account only. */
+    /** Returns the traffic received on the closed client connections of one account. */
     DataStats closedClientsIn(String account);
 
     /** Returns the traffic sent on closed client connections. */
     DataStats closedClientsOut();
 
-    /** Returns the same traffic for one account only. */
+    /** Returns the traffic sent on the closed client connections of one account. */
     DataStats closedClientsOut(String account);
 
     /** Returns the connections to other servers, sorted by index. */

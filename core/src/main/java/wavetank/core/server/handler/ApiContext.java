@@ -29,7 +29,7 @@ import wavetank.core.server.replica.ReplicaRegistry;
 /** Dependencies and common checks shared by the request handlers of a server. */
 public final class ApiContext {
 
-    /** Delay of an error response that a better informed server may pre-empt, in virtual µs. */
+    /** Delay of an error response, in virtual µs. It lets a server with more recent state respond first. */
     static final long DELAYED_RESPONSE_WAIT = 500 * MILLISECOND;
 
     /** Time that a new Raft node has to find a leader before its group is reported as leaderless. */

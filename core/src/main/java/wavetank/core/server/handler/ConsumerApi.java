@@ -64,7 +64,7 @@ final class ConsumerApi {
     }
 
     /**
-     * Creates or redirects the durable consumer that a mirror or source needs on an interest or work-queue stream. Does
+     * Creates or updates the durable consumer that a mirror or source needs on an interest or work-queue stream. Does
      * nothing unless this server is the meta leader.
      */
     void createSourcingConsumer(String account, String stream, ConsumerConfig durable) {

@@ -123,6 +123,11 @@ final class SystemApi {
         }
     }
 
+    /**
+     * Sends the result of a monitoring request.
+     *
+     * @param nullData whether an error response includes {@code "data": null}
+     */
     private void respond(ApiCall call, MonitorService.MonitorResult result, boolean nullData) {
         if (result instanceof MonitorService.MonitorResult.Success success) {
             api.runtime.reply(call.reply(), new ApiResponse.Monitor(reporter.serverInfo(), success.data()));

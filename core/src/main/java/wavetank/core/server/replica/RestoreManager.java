@@ -123,7 +123,7 @@ final class RestoreManager implements StreamRestoreSession.OutcomeListener {
         });
     }
 
-    /** Has the meta leader remove a stream whose restore failed. */
+    /** Requests that the meta leader remove a stream whose restore failed. */
     @Override
     public void onFailed(StreamAssignment assignment, ApiError error) {
         forget(assignment);

@@ -11,17 +11,17 @@ import wavetank.core.raft.RaftMember;
  */
 enum ShutdownRace {
     /**
-     * A stream leader when JetStream is disabled on a running server: 13 of 20 (NATS {@code monitorStream},
-     * {@code shutdownRaftNodes}).
+     * A stream leader when JetStream is disabled on a running server. The transfer succeeded in 13 of 20 trials (NATS
+     * {@code monitorStream}, {@code shutdownRaftNodes}).
      */
     STREAM_ON_DISABLE(65),
 
-    /** A consumer leader in the same situation: 6 of 20. */
+    /** A consumer leader in the same situation. The transfer succeeded in 6 of 20 trials. */
     CONSUMER_ON_DISABLE(30),
 
     /**
-     * A consumer leader whose stream moves off the server: 73 of 76 (NATS {@code stopWithFlags},
-     * {@code monitorConsumer}).
+     * A consumer leader whose stream moves off the server. The transfer succeeded in 73 of 76 trials (NATS
+     * {@code stopWithFlags}, {@code monitorConsumer}).
      */
     CONSUMER_LEAVES_WITH_STREAM(96);
 

@@ -17,7 +17,7 @@ import wavetank.core.stream.store.StorageQuota;
 
 /**
  * Enforces the server's memory and file storage limits. While a limit is exceeded, all Raft nodes with that storage
- * type ignore messages and do not campaign, and a leader that needs to store a message steps down.
+ * type drop append entries and do not campaign, and a leader that needs to store a message steps down.
  */
 final class StorageLimiter {
     /** Minimum interval between log messages (NATS {@code resourcesExceededError}). */
@@ -89,7 +89,7 @@ final class StorageLimiter {
         }
     }
 
-    /** Returns whether more may be stored. If not, logs an error and steps {@code node} down. */
+    /** Returns whether more may be stored. If not, logs an error and makes {@code node} step down. */
     boolean checkCapacity(Storage storage, @Nullable RaftMember node) {
         if (!quota(storage).isExceeded()) {
             return true;

@@ -26,8 +26,8 @@ import wavetank.core.stream.StreamNode;
 import wavetank.core.stream.store.StoredMessage;
 
 /**
- * One stream restore on the stream's preferred leader. It acts as the group's state machine while the backup arrives.
- * It then creates the replica, which sends its state to the followers, and delegates to it (NATS
+ * One stream restore on the stream's preferred leader. The session is the group's state machine while the backup
+ * arrives. It then creates the replica and delegates to it, and the replica sends its state to the followers (NATS
  * {@code processStreamRestore}, {@code monitorStream}).
  */
 final class StreamRestoreSession implements StateMachine {

@@ -97,14 +97,14 @@ class AllocationTest {
 
     private static final class Mailbox implements RaftEffects {
         private static final int CAPACITY = 64;
-        private final TestGroup loop;
+        private final TestGroup group;
         private final int self;
         private final Message[] messages = new Message[CAPACITY];
         private int next;
         private int unread;
 
-        Mailbox(TestGroup loop, int self) {
-            this.loop = loop;
+        Mailbox(TestGroup group, int self) {
+            this.group = group;
             this.self = self;
             for (int i = 0; i < CAPACITY; i++) {
                 messages[i] = new Message();
@@ -118,7 +118,7 @@ class AllocationTest {
         }
 
         private Message enqueue(int to, byte kind) {
-            Mailbox box = loop.mailboxes[to];
+            Mailbox box = group.mailboxes[to];
             assert box.unread < CAPACITY : box.unread;
             Message message = box.messages[box.next];
             box.next = (box.next + 1) % CAPACITY;
@@ -227,22 +227,22 @@ class AllocationTest {
 
     @Test
     void entriesHeartbeatsAndElectionsAllocateNothing() {
-        TestGroup loop = new TestGroup();
+        TestGroup group = new TestGroup();
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-        loop.tick(0);
+        group.tick(0);
         int leader = 0;
-        assertThat(loop.nodes[0].isLeader()).isTrue();
+        assertThat(group.nodes[0].isLeader()).isTrue();
         for (int round = 0; round < 20; round++) {
-            loop.round(leader);
+            group.round(leader);
             leader = (leader + 1) % NODES;
         }
-        loop.events = 0;
+        group.events = 0;
         long before = threads.getCurrentThreadAllocatedBytes();
-        while (loop.events < 100_000) {
-            loop.round(leader);
+        while (group.events < 100_000) {
+            group.round(leader);
             leader = (leader + 1) % NODES;
         }
         long bytes = threads.getCurrentThreadAllocatedBytes() - before;
-        assertThat((double) bytes / loop.events).isLessThanOrEqualTo(0.1);
+        assertThat((double) bytes / group.events).isLessThanOrEqualTo(0.1);
     }
 }

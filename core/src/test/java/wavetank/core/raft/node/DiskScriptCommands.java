@@ -8,7 +8,15 @@ import wavetank.core.raft.storage.RaftStorage;
 import wavetank.core.raft.storage.SyncSchedule;
 import wavetank.core.raft.storage.UnsyncedWritePolicy;
 
-/** Script commands that prepare a server's storage and inject disk faults. */
+/**
+ * Script commands that prepare a server's storage and inject disk faults. The less obvious ones are:
+ * <ul>
+ *   <li>{@code term n1 3} sets the persisted term.
+ *   <li>{@code lose n2 after 1} drops the log entries after index 1.
+ *   <li>{@code killonwrite n2} kills n2 right after its next term and vote write.
+ *   <li>{@code expectloss} disables the safety checks for the rest of the script.
+ * </ul>
+ */
 final class DiskScriptCommands implements InteractionRunner.CommandSet {
     private final InteractionContext context;
 

@@ -171,7 +171,7 @@ class FileCorruptionTest {
     @CsvSource({
         "cluster size,       0, 2, 0b111",
         "number of peers,   33, 3, 0b001",
-        "name of the first, 64, 3, 0b110",
+        "first peer id, 64, 3, 0b110",
         "domain,           264, 3, 0b111"
     })
     void bitFlipChangesPeerSet(String field, int bit, int size, String peers) {

@@ -12,7 +12,17 @@ import wavetank.core.raft.Role;
 import wavetank.core.raft.TestOperation;
 import wavetank.core.raft.log.EntryBatch;
 
-/** Script commands for the group's lifecycle, time, proposals, leadership, membership and applying. */
+/**
+ * Script commands for the group's lifecycle, time, proposals, leadership, membership and applying. The less obvious
+ * ones are:
+ * <ul>
+ *   <li>{@code freeze} and {@code thaw} suspend and resume a server's process.
+ *   <li>{@code pause} and {@code resume} call {@link RaftNode#pauseApply} and {@link RaftNode#resumeApply}.
+ *   <li>{@code hold} and {@code release} block and unblock the state machine; {@code applyto n1 5} limits it to
+ *       index 5.
+ *   <li>{@code campaign} starts an election after 50 ms, and {@code campaignsoon} after 100 to 800 ms.
+ * </ul>
+ */
 final class GroupScriptCommands implements InteractionRunner.CommandSet {
     private final InteractionContext context;
 

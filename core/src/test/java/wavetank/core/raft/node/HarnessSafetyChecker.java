@@ -102,7 +102,7 @@ final class HarnessSafetyChecker {
     /** Checks state machine safety: all members reach the same state at each index. */
     void onApplied(RaftHarness.Server server, long index) {
         HashChain.State local = server.chain.state();
-        ensure(local.index() == index, "apply order", server, index + " gave " + local);
+        ensure(local.index() == index, "apply order", server, "applied " + index + " but the state is " + local);
         HashChain.State other = chains.putIfAbsent(index, local);
         ensure(other == null || other.equals(local), "state machine safety", server, "index " + index);
     }

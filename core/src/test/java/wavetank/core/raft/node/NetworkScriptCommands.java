@@ -3,7 +3,16 @@ package wavetank.core.raft.node;
 import java.util.List;
 import wavetank.core.raft.Message;
 
-/** Script commands that cut links, delay messages and inject messages. */
+/**
+ * Script commands that cut links, delay messages and inject messages.
+ * <ul>
+ *   <li>{@code cut n1 n2} drops messages from n1 to n2, and {@code split n1 n2} partitions those servers from the
+ *       rest.
+ *   <li>{@code delay n1 n2} holds back messages from n1 to n2 until {@code deliver n1 n2}; {@code undelay n1 n2}
+ *       lets new messages pass again.
+ *   <li>{@code heal} reopens all links.
+ * </ul>
+ */
 final class NetworkScriptCommands implements InteractionRunner.CommandSet {
     private final InteractionContext context;
 

@@ -429,11 +429,6 @@ public final class GroupMember extends HostedNode implements RaftMember {
     }
 
     @Override
-    public void adjustClusterSize(int clusterSize) {
-        prepareNode().adjustClusterSize(now(), clusterSize, sink());
-    }
-
-    @Override
     public void pauseApply() {
         prepareNode().pauseApply(now(), sink());
     }
