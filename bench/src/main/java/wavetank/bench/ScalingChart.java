@@ -27,7 +27,7 @@ final class ScalingChart {
     private static final int HEIGHT = 560;
 
     /** The Okabe-Ito palette, which is safe for color-blind readers. */
-    private static final Color[] COLOURS = {
+    private static final Color[] COLORS = {
         new Color(0x0072B2),
         new Color(0xE69F00),
         new Color(0x009E73),
@@ -90,8 +90,8 @@ final class ScalingChart {
         XYLineAndShapeRenderer renderer = new XYLineAndShapeRenderer(true, true);
         renderer.setDefaultStroke(new BasicStroke(2));
         renderer.setAutoPopulateSeriesStroke(false);
-        for (int i = 0; i < COLOURS.length; i++) {
-            renderer.setSeriesPaint(i, COLOURS[i]);
+        for (int i = 0; i < COLORS.length; i++) {
+            renderer.setSeriesPaint(i, COLORS[i]);
         }
         return renderer;
     }

@@ -135,7 +135,7 @@ public final class DeterminismRules {
 
     private static boolean isSynchronized(JavaClass type) {
         return type.getMethods().stream()
-                .anyMatch(message -> message.getModifiers().contains(JavaModifier.SYNCHRONIZED));
+                .anyMatch(method -> method.getModifiers().contains(JavaModifier.SYNCHRONIZED));
     }
 
     private static boolean iteratesHashTable(JavaAccess<?> access) {
@@ -212,10 +212,9 @@ public final class DeterminismRules {
     private static boolean usesDefaultLocale(JavaAccess<?> access) {
         String name = access.getName();
         List<? extends JavaType> parameters = parameters(access);
-        boolean localeGiven =
-                !parameters.isEmpty() && parameters.get(0).getName().equals("java.util.Locale");
+        boolean hasLocale = !parameters.isEmpty() && parameters.get(0).getName().equals("java.util.Locale");
         boolean onString = owner(access).equals("java.lang.String");
-        return (onString && name.equals("format") && !localeGiven)
+        return (onString && name.equals("format") && !hasLocale)
                 || (onString && name.equals("formatted"))
                 || (onString && Set.of("toLowerCase", "toUpperCase", "getBytes").contains(name) && parameters.isEmpty())
                 || isCall(access, "java.util.Locale", "getDefault")
@@ -252,7 +251,7 @@ public final class DeterminismRules {
     }
 
     /** Matches the classes in a package and its subpackages. */
-    public static DescribedPredicate<JavaClass> in(String packageName) {
+    public static DescribedPredicate<JavaClass> inPackage(String packageName) {
         return DescribedPredicate.describe(
                 "in " + packageName,
                 type -> type.getPackageName().equals(packageName)

@@ -80,26 +80,26 @@ public class ServerRemovalBench extends BenchmarkDefaults {
         return moving;
     }
 
-    private ServerInspector leader() {
+    private ServerInspector metaLeader() {
         for (SimServer server : cluster.simulated().servers()) {
-            ServerInspector insight = server.inspectorOrNull();
-            if (insight != null && insight.isMetaLeader()) {
-                return insight;
+            ServerInspector inspector = server.inspectorOrNull();
+            if (inspector != null && inspector.isMetaLeader()) {
+                return inspector;
             }
         }
         throw new IllegalStateException("no meta leader");
     }
 
     private MetaState assignments() {
-        return leader().assignments();
+        return metaLeader().assignments();
     }
 
     /** Returns the server with the most streams, excluding the client's server and the meta leader. */
     private SimServer mostLoadedServer() {
         SimServer mostLoaded = null;
         for (SimServer server : cluster.simulated().servers()) {
-            ServerInspector insight = server.inspectorOrNull();
-            boolean excluded = server.index() == 0 || insight == null || insight.isMetaLeader();
+            ServerInspector inspector = server.inspectorOrNull();
+            boolean excluded = server.index() == 0 || inspector == null || inspector.isMetaLeader();
             boolean moreLoaded = mostLoaded == null
                     || assignments().streamsOn(server.index()) > assignments().streamsOn(mostLoaded.index());
             if (!excluded && moreLoaded) {
@@ -116,10 +116,10 @@ public class ServerRemovalBench extends BenchmarkDefaults {
         MetaState state = assignments();
         boolean isMoved = state.streamsOn(victim.index()) == 0;
         for (SimServer server : cluster.simulated().servers()) {
-            ServerInspector insight = server.inspectorOrNull();
-            if (server != victim && insight != null) {
-                isMoved &= insight.streams().size() == state.streamsOn(server.index())
-                        && insight.streams().stream().allMatch(ServerRemovalBench::hasLeader);
+            ServerInspector inspector = server.inspectorOrNull();
+            if (server != victim && inspector != null) {
+                isMoved &= inspector.streams().size() == state.streamsOn(server.index())
+                        && inspector.streams().stream().allMatch(ServerRemovalBench::hasLeader);
             }
         }
         return isMoved;

@@ -22,11 +22,11 @@ import wavetank.sim.serve.SessionRecording;
  * <p>With {@code replay}, it also records the session in memory and fails if the replay differs.
  */
 public final class SoakRunner {
-    private static final int LINES = 10;
+    private static final int REPORT_COUNT = 10;
     private static final double MAX_HEAP_GROWTH = 1.25;
     private static final double MILLION = 1e6;
     private static final String TOPOLOGY = "C1:3";
-    private static final List<String> STREAMS = List.of(
+    private static final List<String> SETUP_COMMANDS = List.of(
             "nats stream add SOAK --subjects soak.> --replicas 3 --max-msgs 5000 --defaults",
             "nats consumer add SOAK C --pull --defaults");
 
@@ -72,7 +72,7 @@ public final class SoakRunner {
     }
 
     private boolean run(long seconds, int count) throws InterruptedException {
-        STREAMS.forEach(this::control);
+        SETUP_COMMANDS.forEach(this::control);
         List<SoakClient> clients = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             clients.add(new SoakClient(cluster, random.nextLong()));
@@ -80,14 +80,14 @@ public final class SoakRunner {
         clients.forEach(SoakClient::start);
         List<Double> heaps = new ArrayList<>();
         long begin = System.nanoTime();
-        for (int i = 1; i <= LINES && cluster.failure() == null; i++) {
+        for (int i = 1; i <= REPORT_COUNT && cluster.failure() == null; i++) {
             slowestCommandNanos = 0;
-            injectFaultsUntil(begin + TimeUnit.SECONDS.toNanos(seconds) * i / LINES);
+            injectFaultsUntil(begin + TimeUnit.SECONDS.toNanos(seconds) * i / REPORT_COUNT);
             heaps.add(heapMebibytes());
             System.out.printf(
                     Locale.ROOT,
                     "%4d s  heap %5.1f MiB  connections %,7d  messages %,10d  faults %4d  slowest command %.0f ms  %s%n",
-                    seconds * i / LINES,
+                    seconds * i / REPORT_COUNT,
                     heaps.get(i - 1),
                     clients.stream().mapToLong(SoakClient::connections).sum(),
                     clients.stream().mapToLong(SoakClient::messages).sum(),
@@ -103,7 +103,8 @@ public final class SoakRunner {
             failure.printStackTrace();
             return false;
         }
-        boolean stable = max(heaps.subList(LINES / 2, LINES)) <= MAX_HEAP_GROWTH * max(heaps.subList(1, LINES / 2));
+        boolean stable = max(heaps.subList(REPORT_COUNT / 2, REPORT_COUNT))
+                <= MAX_HEAP_GROWTH * max(heaps.subList(1, REPORT_COUNT / 2));
         System.out.println(stable ? "heap is stable" : "HEAP IS GROWING");
         return stable;
     }

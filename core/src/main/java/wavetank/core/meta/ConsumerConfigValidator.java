@@ -80,8 +80,9 @@ final class ConsumerConfigValidator {
         if (config.ackPolicy() == AckPolicy.FLOW_CONTROL) {
             return flowControlPolicyError(config);
         }
-        boolean isTooLong = config.maxDeliver() != -1 && config.backoffNanos().size() > config.maxDeliver();
-        if (isTooLong && !config.backoffNanos().isEmpty()) {
+        boolean hasTooManyBackoffSteps =
+                config.maxDeliver() != -1 && config.backoffNanos().size() > config.maxDeliver();
+        if (hasTooManyBackoffSteps && !config.backoffNanos().isEmpty()) {
             return ApiErrors.CONSUMER_MAX_DELIVER_BACKOFF;
         }
         return config.description().length() > MAX_DESCRIPTION

@@ -93,7 +93,7 @@ public final class ConsumerPlanner {
             ApiError rejection = updateError(existing, config, request.action(), hasFilterOverlap);
             return rejection == null
                     ? update(
-                            existing.withConfig(keepingPause(existing.config(), config))
+                            existing.withConfig(withExistingPause(existing.config(), config))
                                     .withRequest(client, reply)
                                     .withFilterOverlap(existing.hasFilterOverlap() && hasFilterOverlap),
                             existing.config(),
@@ -156,7 +156,7 @@ public final class ConsumerPlanner {
      * Keeps the existing pause deadline, which only a pause request changes. As in NATS, only a standalone server then
      * recomputes the required API level to account for the pause.
      */
-    private ConsumerConfig keepingPause(ConsumerConfig old, ConsumerConfig next) {
+    private ConsumerConfig withExistingPause(ConsumerConfig old, ConsumerConfig next) {
         ConsumerConfigBuilder builder = next.toBuilder().pauseUntil(old.pauseUntil());
         return clusterView.isStandalone() ? ConsumerDefaults.withRequiredLevel(builder.build()) : builder.build();
     }

@@ -368,12 +368,12 @@ public final class StreamPlanner {
             ConsumerAssignment consumer, StreamAssignment next, GroupAssignment before) {
         List<Integer> streamPeers = next.group().peers();
         GroupAssignment current = consumer.group();
-        boolean automatic = consumer.config().numReplicas() == 0
+        boolean inheritsReplicaCount = consumer.config().numReplicas() == 0
                 && (consumer.config().isDurable() || !consumer.config().name().isEmpty());
-        boolean follows = automatic
+        boolean usesStreamPeers = inheritsReplicaCount
                 || current.peers().size() > streamPeers.size()
                 || next.config().retention() != Retention.LIMITS;
-        if (follows) {
+        if (usesStreamPeers) {
             boolean grows = streamPeers.size() > before.peers().size();
             GroupAssignment group = current.withPeers(streamPeers)
                     .withPreferred(

@@ -48,15 +48,15 @@ public final class PeerSelector {
 
     // Hand-written because composed comparators add several ms to JVM startup.
 
-    private static int compareByFreeSpace(ServerView a, ServerView builder) {
-        int order = Boolean.compare(a.offline(), builder.offline());
-        order = order == 0 ? Long.compare(builder.available(), a.available()) : order;
-        return order == 0 ? Integer.compare(a.streams(), builder.streams()) : order;
+    private static int compareByFreeSpace(ServerView a, ServerView b) {
+        int order = Boolean.compare(a.offline(), b.offline());
+        order = order == 0 ? Long.compare(b.available(), a.available()) : order;
+        return order == 0 ? Integer.compare(a.streams(), b.streams()) : order;
     }
 
-    private static int compareByHaStreams(ServerView a, ServerView builder) {
-        int order = Boolean.compare(a.offline(), builder.offline());
-        return order == 0 ? Integer.compare(a.haStreams(), builder.haStreams()) : order;
+    private static int compareByHaStreams(ServerView a, ServerView b) {
+        int order = Boolean.compare(a.offline(), b.offline());
+        return order == 0 ? Integer.compare(a.haStreams(), b.haStreams()) : order;
     }
 
     /** Returns the unique tag prefix to enforce. A placement tag with that prefix disables the constraint. */

@@ -40,8 +40,8 @@ class ReplicaHandoffTest {
         return current.group();
     }
 
-    private static MetaEntry completeHandoff(GroupAssignment known) {
-        return new MetaEntry.CompleteHandoff("APP", "ORDERS", "", known, known);
+    private static MetaEntry completeHandoff(GroupAssignment assigned) {
+        return new MetaEntry.CompleteHandoff("APP", "ORDERS", "", assigned, assigned);
     }
 
     @Test
@@ -65,9 +65,9 @@ class ReplicaHandoffTest {
     @Test
     void staleHandoffCompletionIsIgnored() {
         assign(group("S", 0, 1, 2, 3, 4));
-        GroupAssignment known = assign(group("S", 0, 1, 2));
+        GroupAssignment assigned = assign(group("S", 0, 1, 2));
         assign(group("S", 0, 1, 3));
-        assertThat(apply(completeHandoff(known)).leaving()).containsExactly(2, 4);
+        assertThat(apply(completeHandoff(assigned)).leaving()).containsExactly(2, 4);
     }
 
     @Test
@@ -106,12 +106,12 @@ class ReplicaHandoffTest {
     void completedMoveReleasesOldPeersUnlessStreamWasReassigned() {
         assign(group("S", 0, 1, 2));
         GroupAssignment moving = assign(group("S", 0, 1, 2, 3, 4));
-        MetaEntry arrived =
+        MetaEntry moveCompleted =
                 new MetaEntry.CompleteHandoff("APP", "ORDERS", "", moving, moving.withPeers(List.of(2, 3, 4)));
-        GroupAssignment atTarget = apply(arrived);
-        assertThat(atTarget.peers()).containsExactly(2, 3, 4);
-        assertThat(atTarget.leaving()).containsExactly(0, 1);
+        GroupAssignment moved = apply(moveCompleted);
+        assertThat(moved.peers()).containsExactly(2, 3, 4);
+        assertThat(moved.leaving()).containsExactly(0, 1);
         assign(group("S", 0, 1, 2));
-        assertThat(apply(arrived).peers()).containsExactly(0, 1, 2);
+        assertThat(apply(moveCompleted).peers()).containsExactly(0, 1, 2);
     }
 }

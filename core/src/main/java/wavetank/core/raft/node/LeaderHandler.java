@@ -111,7 +111,7 @@ final class LeaderHandler {
             return;
         }
         node.leaderState.acks().add(ack.index, peer, node.commit());
-        if (Replicator.isOnQuorum(node, ack.index)) {
+        if (Replicator.isAckedByQuorum(node, ack.index)) {
             commit(node, now, ack.index, out);
         }
     }

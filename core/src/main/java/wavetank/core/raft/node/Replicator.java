@@ -61,13 +61,13 @@ final class Replicator {
 
     /** Commits up to {@code index} if a quorum has stored it (NATS {@code tryCommit}). */
     static void tryCommit(RaftState node, long now, long index, RaftEffects out) {
-        if (isOnQuorum(node, index)) {
+        if (isAckedByQuorum(node, index)) {
             CommitHandler.advance(node, now, index, out);
         }
     }
 
     /** Returns whether a quorum has acknowledged exactly this index. */
-    static boolean isOnQuorum(RaftState node, long index) {
+    static boolean isAckedByQuorum(RaftState node, long index) {
         return node.protocol.countReplicas(node, index) >= node.members.quorum();
     }
 }

@@ -116,7 +116,7 @@ public final class ServerDisk {
         }
 
         /** Reads the consumer states at startup, and reports unreadable ones to {@code warnings}. */
-        private void recoverConsumers(boolean discards, String stream, Consumer<String> warnings) {
+        private void recoverConsumers(boolean discardCorrupt, String stream, Consumer<String> warnings) {
             consumers.forEach((name, files) -> {
                 ConsumerStateFile corrupted = files.corrupted;
                 ConsumerState recovered = corrupted == null ? files.state : corrupted.read(files.state);
@@ -125,8 +125,9 @@ public final class ServerDisk {
                             + "': error creating store for consumer: corrupt state file (10104)");
                 }
                 files.corrupted = null;
-                files.state =
-                        recovered == null || (discards && recovered != files.state) ? new ConsumerState() : recovered;
+                files.state = recovered == null || (discardCorrupt && recovered != files.state)
+                        ? new ConsumerState()
+                        : recovered;
             });
         }
 
@@ -220,12 +221,12 @@ public final class ServerDisk {
 
     /** Source of the sync times of each message store, from virtual time {@code now} (µs) on. */
     public interface StoreSyncPolicy {
-        SyncSchedule find(long number, long now);
+        SyncSchedule scheduleFor(long number, long now);
     }
 
     /** Source of uniform random numbers in [0, 1), keyed by store number and draw number. */
     public interface FaultRandom {
-        double find(long store, long draw);
+        double draw(long store, long draw);
     }
 
     private static final String SEPARATOR = " > ";
@@ -284,7 +285,7 @@ public final class ServerDisk {
 
     private void makePersistent(StreamFiles files, LongSupplier clock) {
         files.store.enableJournal(clock);
-        files.store.setSyncTimes(syncPolicy.find(files.number, clock.getAsLong()));
+        files.store.setSyncTimes(syncPolicy.scheduleFor(files.number, clock.getAsLong()));
     }
 
     public void setFull(boolean isFull) {
@@ -296,10 +297,10 @@ public final class ServerDisk {
     }
 
     /** Applies a sync schedule to all current and future stores, from virtual time {@code now} (µs) on. */
-    public void setSyncPolicy(long now, StoreSyncPolicy times) {
-        syncPolicy = times;
+    public void setSyncPolicy(long now, StoreSyncPolicy policy) {
+        syncPolicy = policy;
         for (StreamFiles files : streams.sorted()) {
-            files.store.setSyncTimes(times.find(files.number, now));
+            files.store.setSyncTimes(policy.scheduleFor(files.number, now));
         }
     }
 
@@ -357,14 +358,14 @@ public final class ServerDisk {
      * @param random random bits by store number
      * @return the groups of the streams and consumers that lost data
      */
-    public List<String> powerOff(UnsyncedWritePolicy mode, boolean syncAlways, LongUnaryOperator random) {
+    public List<String> powerOff(UnsyncedWritePolicy policy, boolean syncAlways, LongUnaryOperator random) {
         List<String> affectedGroups = new ArrayList<>();
         for (StreamFiles files : streams.sorted()) {
-            files.truncated = files.store.powerOff(mode, random.applyAsLong(files.number));
+            files.truncated = files.store.powerOff(policy, random.applyAsLong(files.number));
             if (files.truncated) {
                 affectedGroups.add(files.identity.group());
             }
-            if (!syncAlways && mode != UnsyncedWritePolicy.KEEP) {
+            if (!syncAlways && policy != UnsyncedWritePolicy.KEEP) {
                 files.listConsumers(affectedGroups);
                 files.consumers.clear();
             }
@@ -382,7 +383,7 @@ public final class ServerDisk {
         for (StreamFiles files : streams.sorted()) {
             if (files.storage == Storage.FILE && files.store.messages() > 0) {
                 long[] draw = {0};
-                files.blocks.corrupt(files.store, corruption, () -> random.find(files.number, draw[0]++));
+                files.blocks.corrupt(files.store, corruption, () -> random.draw(files.number, draw[0]++));
                 files.listGroups(affectedGroups);
             }
         }
@@ -402,7 +403,7 @@ public final class ServerDisk {
                 affectedGroups.add(files.identity.group());
                 for (ConsumerFiles consumer : files.consumers.values()) {
                     consumer.corrupted = ConsumerStateFile.corrupt(
-                            consumer.state, corruption, () -> random.find(files.number, draw[0]++));
+                            consumer.state, corruption, () -> random.draw(files.number, draw[0]++));
                     affectedGroups.add(consumer.identity.group());
                 }
             }
@@ -490,16 +491,16 @@ public final class ServerDisk {
      * @return the groups of the discarded streams
      */
     public List<String> recover(RaftProfile profile, LongSupplier clock, Consumer<String> warnings) {
-        boolean discards = profile.discardsCorruptReplicas();
+        boolean discardCorrupt = profile.discardsCorruptReplicas();
         List<String> discarded = new ArrayList<>();
         for (StreamFiles files : streams.sorted()) {
             if (files.store.config().equals(files.corruptedConfig)) {
                 warnings.accept("Stream metafile of '" + files.name + "': checksums do not match");
             }
-            files.recoverConsumers(discards, files.name, warnings);
+            files.recoverConsumers(discardCorrupt, files.name, warnings);
             boolean corrupted = files.blocks.recover(files.store, files.indexed) > 0 || files.truncated;
             files.truncated = false;
-            if (corrupted && discards && files.store.config().numReplicas() > 1) {
+            if (corrupted && discardCorrupt && files.store.config().numReplicas() > 1) {
                 files.store = new StreamStore(files.store.config());
                 makePersistent(files, clock);
                 discarded.add(files.identity.group());

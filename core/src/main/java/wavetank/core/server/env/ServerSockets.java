@@ -24,22 +24,22 @@ public interface ServerSockets {
         }
 
         @Override
-        public DataStats closedClientsIn() {
+        public DataStats receivedFromClosedClients() {
             return DataStats.NONE;
         }
 
         @Override
-        public DataStats closedClientsIn(String account) {
+        public DataStats receivedFromClosedClients(String account) {
             return DataStats.NONE;
         }
 
         @Override
-        public DataStats closedClientsOut() {
+        public DataStats sentToClosedClients() {
             return DataStats.NONE;
         }
 
         @Override
-        public DataStats closedClientsOut(String account) {
+        public DataStats sentToClosedClients(String account) {
             return DataStats.NONE;
         }
 
@@ -107,16 +107,16 @@ public interface ServerSockets {
     long totalConnections();
 
     /** Returns the traffic received on closed client connections. */
-    DataStats closedClientsIn();
+    DataStats receivedFromClosedClients();
 
     /** Returns the traffic received on the closed client connections of one account. */
-    DataStats closedClientsIn(String account);
+    DataStats receivedFromClosedClients(String account);
 
     /** Returns the traffic sent on closed client connections. */
-    DataStats closedClientsOut();
+    DataStats sentToClosedClients();
 
     /** Returns the traffic sent on the closed client connections of one account. */
-    DataStats closedClientsOut(String account);
+    DataStats sentToClosedClients(String account);
 
     /** Returns the connections to other servers, sorted by index. */
     List<Peer> peers();

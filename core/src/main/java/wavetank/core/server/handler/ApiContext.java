@@ -111,7 +111,7 @@ public final class ApiContext {
      * {@code errorOnRequiredApiLevel}).
      */
     @Nullable
-    ApiError levelError(ApiCall call) {
+    ApiError apiLevelError(ApiCall call) {
         String required = call.requiredLevel();
         if (required.isEmpty()) {
             return null;
@@ -124,7 +124,7 @@ public final class ApiContext {
     /** Returns the API level error or parse error of a request, or null if it has neither. */
     @Nullable
     ApiError requestError(ApiCall call) {
-        ApiError level = levelError(call);
+        ApiError level = apiLevelError(call);
         return level == null ? malformedError(call) : level;
     }
 
@@ -142,7 +142,7 @@ public final class ApiContext {
         if (!meta.isLeader()) {
             return false;
         }
-        ApiError error = levelError(call);
+        ApiError error = apiLevelError(call);
         if (error == null && !isEnabled(call.client().account())) {
             error = ApiErrors.NOT_ENABLED_FOR_ACCOUNT;
         }

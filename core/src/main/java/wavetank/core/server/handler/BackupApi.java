@@ -59,7 +59,7 @@ final class BackupApi {
 
     private @Nullable ApiError validate(ApiCall call, @Nullable HostedStream hosted) {
         return ApiResult.firstError(
-                () -> api.levelError(call),
+                () -> api.apiLevelError(call),
                 () -> api.isEnabled(call.client().account()) ? null : ApiErrors.NOT_ENABLED_FOR_ACCOUNT,
                 () -> call.request() instanceof ApiRequest.Empty ? ApiErrors.BAD_REQUEST : null,
                 () -> hosted == null ? ApiErrors.STREAM_NOT_FOUND : null,

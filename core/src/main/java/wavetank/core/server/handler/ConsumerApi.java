@@ -225,7 +225,7 @@ final class ConsumerApi {
         String type = "consumer_info_response";
         String account = call.client().account();
         ApiError requestError = api.emptyBodyError(call);
-        requestError = requestError == null ? api.levelError(call) : requestError;
+        requestError = requestError == null ? api.apiLevelError(call) : requestError;
         StreamAssignment parent = api.meta.state().stream(account, stream);
         ConsumerAssignment assignment = api.meta.state().consumer(account, stream, consumer);
         if (assignment == null) {
@@ -273,7 +273,7 @@ final class ConsumerApi {
     private void respondForUnknownConsumer(ApiCall call, String type, @Nullable StreamAssignment parent) {
         if (api.meta.isLeader()) {
             ApiError requestError = api.emptyBodyError(call);
-            requestError = requestError == null && !api.spec.isClustered() ? api.levelError(call) : requestError;
+            requestError = requestError == null && !api.spec.isClustered() ? api.apiLevelError(call) : requestError;
             if (requestError != null) {
                 api.fail(call, type, requestError);
             } else if (!api.isEnabled(call.client().account())) {
@@ -302,7 +302,7 @@ final class ConsumerApi {
             }
             return;
         }
-        ApiError level = api.levelError(call);
+        ApiError level = api.apiLevelError(call);
         ConsumerAssignment assignment = api.meta.state().consumer(account, stream, consumer);
         if (level != null || assignment == null) {
             api.fail(call, type, level == null ? ApiErrors.CONSUMER_NOT_FOUND : level);
@@ -333,7 +333,7 @@ final class ConsumerApi {
         if (hosted == null || !hosted.node().isLeader()) {
             return;
         }
-        if (api.levelError(call) != null) {
+        if (api.apiLevelError(call) != null) {
             hosted.node().rejectPull(call.reply(), 412, "Required Api Level");
         } else if (call.request() instanceof ApiRequest.Malformed malformed) {
             hosted.node().rejectPull(call.reply(), 400, "Bad Request - " + malformed.error());

@@ -57,7 +57,7 @@ final class ConsumerControlApi {
 
     private @Nullable ApiError pauseError(ApiCall call, String stream, String consumer) {
         String account = call.client().account();
-        ApiError level = api.levelError(call);
+        ApiError level = api.apiLevelError(call);
         if (level != null) {
             return level;
         }

@@ -60,7 +60,7 @@ final class OperatorApi {
 
     private void move(ApiCall call, String account, String stream) {
         String type = "stream_update_response";
-        ApiError level = api.levelError(call);
+        ApiError level = api.apiLevelError(call);
         ApiError error = level == null ? api.malformedError(call) : level;
         if (error != null) {
             api.fail(call, type, error);
@@ -92,7 +92,7 @@ final class OperatorApi {
 
     private void cancel(ApiCall call, String account, String stream) {
         String type = "stream_update_response";
-        ApiError level = api.levelError(call);
+        ApiError level = api.apiLevelError(call);
         if (level != null) {
             api.fail(call, type, level);
             return;

@@ -50,7 +50,7 @@ final class RestoreApi {
 
     private @Nullable ApiError validate(ApiCall call, String name) {
         return ApiResult.firstError(
-                () -> api.levelError(call),
+                () -> api.apiLevelError(call),
                 () -> api.isEnabled(call.client().account()) ? null : ApiErrors.NOT_ENABLED_FOR_ACCOUNT,
                 () -> call.request() instanceof ApiRequest.Empty ? ApiErrors.BAD_REQUEST : null,
                 () -> api.malformedError(call),

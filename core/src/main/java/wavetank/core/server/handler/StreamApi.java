@@ -311,7 +311,7 @@ final class StreamApi {
     /** Handles {@code STREAM.LEADER.STEPDOWN}. */
     void stepDown(ApiCall call, String name) {
         String type = "stream_leader_stepdown_response";
-        HostedStream hosted = requireMetaAndStreamLeader(call, type, name, api.levelError(call));
+        HostedStream hosted = requireMetaAndStreamLeader(call, type, name, api.apiLevelError(call));
         if (hosted == null) {
             return;
         }

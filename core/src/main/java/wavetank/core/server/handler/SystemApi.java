@@ -159,7 +159,7 @@ final class SystemApi {
         if (api.meta.isLeaderless()) {
             api.fail(call, type, ApiErrors.NOT_AVAILABLE);
         } else if (api.meta.isLeader()) {
-            ApiError level = api.levelError(call);
+            ApiError level = api.apiLevelError(call);
             if (level != null) {
                 api.fail(call, type, level);
             } else if (api.isEnabled(call.client().account())) {
@@ -180,7 +180,7 @@ final class SystemApi {
         if (!call.system() || meta == null || !api.meta.isLeader()) {
             return;
         }
-        ApiError level = api.levelError(call);
+        ApiError level = api.apiLevelError(call);
         ApiError malformed = level == null ? api.malformedError(call) : level;
         if (malformed != null) {
             api.fail(call, type, malformed);
@@ -222,7 +222,7 @@ final class SystemApi {
     }
 
     private @Nullable ApiError removalError(ApiCall call) {
-        ApiError level = api.levelError(call);
+        ApiError level = api.apiLevelError(call);
         ApiError malformed = level == null ? api.malformedError(call) : level;
         if (malformed != null) {
             return malformed;

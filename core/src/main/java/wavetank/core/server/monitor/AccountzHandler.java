@@ -133,8 +133,8 @@ final class AccountzHandler {
     }
 
     MonitorData.AccountStat accountStat(String name) {
-        DataStats sent = status.sockets().closedClientsOut(name);
-        DataStats received = status.sockets().closedClientsIn(name);
+        DataStats sent = status.sockets().sentToClosedClients(name);
+        DataStats received = status.sockets().receivedFromClosedClients(name);
         for (ServerSockets.Client client : status.sockets().clients()) {
             if (client.account().equals(name)) {
                 sent = sent.plus(client.out());

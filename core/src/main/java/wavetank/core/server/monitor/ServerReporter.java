@@ -157,7 +157,7 @@ public final class ServerReporter {
     }
 
     private JetStreamInfo enabledInfo(RaftView meta, JszOptions options) {
-        ServerDisk.DiskSummary onDisk = usage.awaitingAssignments();
+        ServerDisk.DiskSummary onDisk = usage.recoveringDiskSummary();
         int streams = onDisk.streams();
         int streamLeaders = onDisk.streams();
         int consumers = onDisk.consumers();
@@ -340,7 +340,7 @@ public final class ServerReporter {
 
     /** Returns the traffic received from clients. Traffic between servers is not counted. */
     static DataStats received(ServerSockets sockets) {
-        DataStats sum = sockets.closedClientsIn();
+        DataStats sum = sockets.receivedFromClosedClients();
         for (ServerSockets.Client client : sockets.clients()) {
             sum = sum.plus(client.in());
         }
@@ -349,7 +349,7 @@ public final class ServerReporter {
 
     /** Returns the traffic sent to clients. */
     static DataStats sent(ServerSockets sockets) {
-        DataStats sum = sockets.closedClientsOut();
+        DataStats sum = sockets.sentToClosedClients();
         for (ServerSockets.Client client : sockets.clients()) {
             sum = sum.plus(client.out());
         }

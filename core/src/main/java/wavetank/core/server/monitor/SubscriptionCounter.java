@@ -50,9 +50,9 @@ final class SubscriptionCounter {
     int total() {
         int sum = forSystemAccount() + count(AccountConfig.GLOBAL_ACCOUNT);
         for (String account : status.accounts().keySet()) {
-            boolean isCounted =
+            boolean alreadyCounted =
                     account.equals(AccountConfig.SYSTEM_ACCOUNT) || account.equals(AccountConfig.GLOBAL_ACCOUNT);
-            sum += isCounted ? 0 : count(account);
+            sum += alreadyCounted ? 0 : count(account);
         }
         for (ServerSockets.Client client : status.sockets().clients()) {
             sum += client.subscriptions().size();

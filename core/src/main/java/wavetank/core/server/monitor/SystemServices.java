@@ -41,13 +41,13 @@ public final class SystemServices {
 
     /** Returns the services that an account imports from the system account. */
     static List<AccountReport.Import> imports(String account) {
-        String total = "$SYS.REQ.ACCOUNT." + account;
+        String accountPrefix = "$SYS.REQ.ACCOUNT." + account;
         return List.of(
-                serviceImport(total + ".STATZ", "$SYS.REQ.ACCOUNT.PING.STATZ", false),
+                serviceImport(accountPrefix + ".STATZ", "$SYS.REQ.ACCOUNT.PING.STATZ", false),
                 serviceImport("$SYS.REQ.USER." + account + ".INFO", "$SYS.REQ.USER.INFO", true),
                 serviceImport("$JS.API.>", "$JS.API.>", true),
-                serviceImport(total + ".CONNZ", "$SYS.REQ.ACCOUNT.PING.CONNZ", false),
-                serviceImport(total + ".CONNZ", "$SYS.REQ.SERVER.PING.CONNZ", false));
+                serviceImport(accountPrefix + ".CONNZ", "$SYS.REQ.ACCOUNT.PING.CONNZ", false),
+                serviceImport(accountPrefix + ".CONNZ", "$SYS.REQ.SERVER.PING.CONNZ", false));
     }
 
     private static AccountReport.Import serviceImport(String subject, String local, boolean share) {

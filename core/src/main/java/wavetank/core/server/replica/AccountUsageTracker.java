@@ -84,7 +84,7 @@ public final class AccountUsageTracker {
      * Returns the totals of the streams that a restarted server has loaded from disk, until it has recovered their
      * assignments and created their replicas. Returns zeros afterwards (NATS {@code EnableJetStream}).
      */
-    public ServerDisk.DiskSummary awaitingAssignments() {
+    public ServerDisk.DiskSummary recoveringDiskSummary() {
         return isAwaitingAssignments() ? server.disk().summary() : ServerDisk.DiskSummary.EMPTY;
     }
 

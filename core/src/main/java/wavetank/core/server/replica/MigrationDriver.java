@@ -87,7 +87,8 @@ final class MigrationDriver {
         List<Integer> target = target(assignment.group(), assignment.config().numReplicas());
         if (target.contains(server.self())) {
             if (!hasConsumerOutside(assignment, target)) {
-                GroupAssignment group = atTarget(assignment.group(), target).withPreferred(server.self());
+                GroupAssignment group =
+                        withTargetPeers(assignment.group(), target).withPreferred(server.self());
                 meta.forward(policy.finishMove(member, assignment, group));
             }
         } else {
@@ -113,7 +114,7 @@ final class MigrationDriver {
     }
 
     /** Returns the group reduced to its target peers, in this server's cluster. */
-    private GroupAssignment atTarget(GroupAssignment group, List<Integer> target) {
+    private GroupAssignment withTargetPeers(GroupAssignment group, List<Integer> target) {
         return group.withPeers(target).withCluster(server.spec().cluster());
     }
 
@@ -145,7 +146,7 @@ final class MigrationDriver {
     private void move(ConsumerAssignment assignment, RaftMember member) {
         List<Integer> target = target(assignment.group(), replicaCount(assignment));
         if (target.contains(server.self())) {
-            meta.forward(policy.finishMove(member, assignment, atTarget(assignment.group(), target)));
+            meta.forward(policy.finishMove(member, assignment, withTargetPeers(assignment.group(), target)));
         } else {
             int successor = findSuccessor(member.view(), target, peer -> true);
             if (successor != RaftView.NO_PEER) {

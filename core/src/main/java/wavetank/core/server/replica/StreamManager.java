@@ -155,7 +155,7 @@ public final class StreamManager {
      * Returns whether the server is over its {@code max_ha_assets} limit, and if so reports the failure to the meta
      * leader (NATS {@code createRaftGroup}).
      */
-    private boolean isOverLimit(StreamAssignment assignment) {
+    private boolean rejectIfOverHaLimit(StreamAssignment assignment) {
         int limit = server.spec().maxHaAssets();
         if (limit <= 0 || !assignment.group().isReplicated() || server.runtime().memberCount() <= limit) {
             return false;
@@ -170,7 +170,7 @@ public final class StreamManager {
     }
 
     private void create(StreamAssignment assignment, boolean recovering) {
-        if (!recovering && isOverLimit(assignment)) {
+        if (!recovering && rejectIfOverHaLimit(assignment)) {
             return;
         }
         HostedStream hosted = openReplica(assignment, recovering);

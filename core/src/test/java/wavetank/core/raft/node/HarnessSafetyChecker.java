@@ -157,8 +157,8 @@ final class HarnessSafetyChecker {
     private void checkCompleteness(RaftHarness.Server server, RaftNode node) {
         for (long index = node.snapshotIndex() + 1; index <= highestCommitted; index++) {
             EntryRecord expected = committed.get(index);
-            boolean later = expected != null && committedIn.getOrDefault(index, 0L) < node.term();
-            boolean present = expected == null || !later || node.termAt(index) == expected.term;
+            boolean committedInEarlierTerm = expected != null && committedIn.getOrDefault(index, 0L) < node.term();
+            boolean present = expected == null || !committedInEarlierTerm || node.termAt(index) == expected.term;
             ensure(present, "leader completeness", server, "index " + index + " of term " + node.termAt(index));
         }
     }
@@ -204,12 +204,12 @@ final class HarnessSafetyChecker {
                 replicas |= PeerSets.of(server.id);
             }
         }
-        boolean onQuorum = Long.bitCount(replicas & before.peers) >= before.quorum
+        boolean storedOnQuorum = Long.bitCount(replicas & before.peers) >= before.quorum
                 || Long.bitCount(replicas & node.peers()) >= node.quorumSize();
-        if (!onQuorum && Long.bitCount(replicas) >= node.quorumSize()) {
+        if (!storedOnQuorum && Long.bitCount(replicas) >= node.quorumSize()) {
             knownDefect = "counted an acknowledgement from a removed peer";
         }
-        ensure(onQuorum, "commit rule", leader, index + " stored on " + RaftTestFormat.names(replicas));
+        ensure(storedOnQuorum, "commit rule", leader, index + " stored on " + RaftTestFormat.names(replicas));
     }
 
     /**

@@ -69,7 +69,7 @@ class LeaderHandlerTest {
     }
 
     @Test
-    void followerForwards() {
+    void followerForwardsProposalToLeader() {
         assertThat(new NodeFixture()
                         .started()
                         .recordEffects()
@@ -168,7 +168,7 @@ class LeaderHandlerTest {
     }
 
     @Test
-    void burstStopsAtTwoMebibytesAndTheCatchupEndsAfterTwoSilentSeconds() {
+    void catchupBurstStopsAtTwoMebibytesAndTimesOutAfterTwoSeconds() {
         NodeFixture fixture = new NodeFixture().leading();
         for (int i = 0; i < 30; i++) {
             fixture.call((node, out) -> node.propose(fixture.now(), 1, new TestOperation("x", 100_000), out));

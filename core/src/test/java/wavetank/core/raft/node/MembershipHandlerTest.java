@@ -174,7 +174,7 @@ class MembershipHandlerTest {
     }
 
     @Test
-    void growingSuspendsTheLostQuorumCheckForTenSeconds() {
+    void addingPeerSuspendsLostQuorumCheckForTenSeconds() {
         NodeFixture fixture = new NodeFixture().leading().advanceMillis(9_000);
         add(fixture, 3);
         fixture.advanceMillis(6_000);

@@ -147,7 +147,7 @@ class NodeRecoveryTest {
     }
 
     @Test
-    void logInMemoryIsGoneAfterAnyRestart() {
+    void inMemoryLogIsLostOnRestart() {
         RaftStorage storage = RaftStorage.bootstrap(0b111, 3);
         storage.assignToDisk(0, false);
         storage.log().append(1, 0, 0, 0, TestOperation.batch("a"));

@@ -535,7 +535,7 @@ final class RaftHarness {
         }
 
         @Override
-        public void beforeWrite(WriteKind text) {
+        public void beforeWrite(WriteKind kind) {
             crashIfDue();
         }
 

@@ -127,7 +127,7 @@ class RaftStorageTest {
     }
 
     @Test
-    void theFirstSyncComesInTheSecondHalfOfTheInterval() {
+    void firstSyncIsInSecondHalfOfInterval() {
         assertThat(SyncSchedule.every(2 * MINUTE, 0, 0).nextAfter(0)).isEqualTo(MINUTE);
         assertThat(SyncSchedule.every(2 * MINUTE, 0, 0.5).nextAfter(0)).isEqualTo(90 * SECOND);
         assertThat(SyncSchedule.every(2 * MINUTE, 0, 0.5).nextAfter(90 * SECOND))

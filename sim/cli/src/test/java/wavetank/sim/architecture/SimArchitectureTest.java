@@ -31,7 +31,7 @@ final class SimArchitectureTest {
 
     /** All packages except those that do I/O with the outside world. */
     private static final JavaClasses DETERMINISTIC =
-            SIM.that(DescribedPredicate.not(DeterminismRules.in(CLI).or(DeterminismRules.in(SERVE))));
+            SIM.that(DescribedPredicate.not(DeterminismRules.inPackage(CLI).or(DeterminismRules.inPackage(SERVE))));
 
     private static final SortedMap<String, List<String>> LAYERS = layers();
 

@@ -103,22 +103,22 @@ public final class ConnectionRegistry implements ServerSockets {
     }
 
     @Override
-    public DataStats closedClientsIn() {
+    public DataStats receivedFromClosedClients() {
         return sum(closedIn);
     }
 
     @Override
-    public DataStats closedClientsIn(String account) {
+    public DataStats receivedFromClosedClients(String account) {
         return closedIn.getOrDefault(account, DataStats.NONE);
     }
 
     @Override
-    public DataStats closedClientsOut() {
+    public DataStats sentToClosedClients() {
         return sum(closedOut);
     }
 
     @Override
-    public DataStats closedClientsOut(String account) {
+    public DataStats sentToClosedClients(String account) {
         return closedOut.getOrDefault(account, DataStats.NONE);
     }
 
