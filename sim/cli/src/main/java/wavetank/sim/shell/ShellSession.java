@@ -1,5 +1,7 @@
 package wavetank.sim.shell;
 
+import java.util.Locale;
+import wavetank.sim.scenario.Action;
 import com.google.common.collect.ImmutableMap;
 import java.util.ArrayList;
 import java.util.List;
@@ -273,7 +275,7 @@ public final class ShellSession {
             replayHistory();
             throw e;
         }
-        boolean isCommand = executable.action().orElse(null) instanceof wavetank.sim.scenario.Action.Show;
+        boolean isCommand = executable.action().orElse(null) instanceof Action.Show;
         boolean failed = run.result().unmetCount() > failures || (isCommand && run.lastExit() != 0);
         HistoryItem item = new HistoryItem(line, executable, value, answers, start, run.time(), failed);
         history.add(item);
@@ -418,7 +420,7 @@ public final class ShellSession {
     private void printHistory() {
         for (HistoryItem item : history) {
             out.accept(String.format(
-                    java.util.Locale.ROOT, "%10s  %s\n", DurationFormat.formatMillis(item.start()), item.text()));
+                    Locale.ROOT, "%10s  %s\n", DurationFormat.formatMillis(item.start()), item.text()));
         }
     }
 

@@ -14,8 +14,8 @@ import wavetank.sim.natscli.prompt.PromptTheme;
 import wavetank.sim.natscli.prompt.Prompter;
 
 /**
- * Interactive prompter that looks like the real CLI's (survey v2): line editing, arrow keys for selection, and a final
- * line that shows the answer. Ctrl-C aborts the prompt.
+ * Interactive prompter that looks like the prompts of the {@code nats} CLI, which uses the Go library {@code survey}:
+ * line editing, arrow keys for selection, and a final line that shows the answer. Ctrl-C aborts the prompt.
  */
 public final class TerminalPrompter implements Prompter {
     private static final Pattern SGR_SEQUENCE = Pattern.compile("\u001b\\[[0-9;]*m");
@@ -269,7 +269,7 @@ public final class TerminalPrompter implements Prompter {
         out.flush();
     }
 
-    // ---- keys
+    // Keyboard input
 
     private static boolean isEnter(int key) {
         return key == '\r' || key == '\n';

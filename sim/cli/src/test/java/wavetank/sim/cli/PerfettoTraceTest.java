@@ -100,7 +100,7 @@ final class PerfettoTraceTest {
 
     @Test
     void largeClusterShowsTheGroupsWithMostLeaderChanges() throws IOException {
-        StringBuilder many = new StringBuilder("scenario: Many\nservers: 3\nstreams:\n");
+        StringBuilder many = new StringBuilder("scenario: Many streams\nservers: 3\nstreams:\n");
         for (int i = 100; i < 160; i++) {
             many.append("  - {name: S")
                     .append(i)

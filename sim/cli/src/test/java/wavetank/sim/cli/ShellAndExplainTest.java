@@ -29,7 +29,7 @@ final class ShellAndExplainTest {
     @Test
     void readsCommandsFromStdinAndEchoesThem() {
         CliResult result =
-                piped("# by hand\nkill n1-c1\nadvance 5s\n\nquit\nkill n2-c1\n", "shell", "--topology", "c1:3");
+                piped("# a comment\nkill n1-c1\nadvance 5s\n\nquit\nkill n2-c1\n", "shell", "--topology", "c1:3");
         assertThat(result.status()).isEqualTo(0);
         assertThat(result.out())
                 .contains("── 0s kill n1-c1 (F1)\n── 0s wait 5s\n")

@@ -12,8 +12,8 @@ import wavetank.sim.cli.support.ExitCodes;
 final class ShrinkCommandTest {
     private static final String LOSSES =
             """
-            scenario: Many things happen
-            about: Which of them loses messages?
+            scenario: Several faults
+            about: Only one of the faults loses messages.
             servers: 3
             streams:
               - {name: ORDERS, subjects: [orders.>], replicas: 3, consumers: [{name: WORK}]}
@@ -120,7 +120,7 @@ final class ShrinkCommandTest {
 
     @Test
     void rejectsAPassingScenario() throws IOException {
-        CliResult result = CliResult.run("shrink", file("scenario: All is well\nservers: 3\n"), "--seed", "7");
+        CliResult result = CliResult.run("shrink", file("scenario: No faults\nservers: 3\n"), "--seed", "7");
         assertThat(result.status()).isEqualTo(ExitCodes.BAD_INPUT);
         assertThat(result.err()).contains("does not fail with seed 7; nothing to shrink");
     }

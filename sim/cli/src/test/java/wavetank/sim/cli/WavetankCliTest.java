@@ -108,13 +108,13 @@ final class WavetankCliTest {
         file("a.yaml", SMALL + load + "run for: 5s\n");
         file(
                 "b.yaml",
-                SMALL.replace("[meta has a leader]", "['lost: 0']").replace("Three servers", "No power")
+                SMALL.replace("[meta has a leader]", "['lost: 0']").replace("Three servers", "Power failure")
                         + load
                         + "allow: [S4, S5, M1]\ntimeline: [{at: 5s, power off: all}, {after: 1s, start: all}]\n");
         CliResult sweep = CliResult.run("sweep", directory.toString(), "--seeds", "1..2");
         assertThat(sweep.status()).isEqualTo(ExitCodes.FAILED);
         assertThat(sweep.out().lines().toList().get(2)).matches("Three servers +2\\.14\\.5 +2 +\\d+ +0 +0 +0 +0");
-        assertThat(sweep.out().lines().toList().get(3)).matches("No power +2\\.14\\.5 +2 +\\d+ +2 +\\d+ +\\d +2");
+        assertThat(sweep.out().lines().toList().get(3)).matches("Power failure +2\\.14\\.5 +2 +\\d+ +2 +\\d+ +\\d +2");
         assertThat(sweep.out()).contains("b.yaml --seed 2\nUNMET lost: 0");
     }
 
@@ -272,7 +272,7 @@ final class WavetankCliTest {
         String file = file(
                 "late.yaml",
                 """
-            scenario: A stream comes late
+            scenario: A stream is created by the timeline
             servers: 3
             timeline:
               - {at: 10s, run: nats stream add LATE --subjects late.> --defaults}

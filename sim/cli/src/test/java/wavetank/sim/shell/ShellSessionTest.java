@@ -82,7 +82,7 @@ class ShellSessionTest {
                 "nats stream rm ORDERS",
                 "start $victim",
                 "slow n1 -> n2 --latency 20ms",
-                "mark it is over",
+                "mark faults injected",
                 "api $JS.API.STREAM.NAMES {\"subject\": \"x\"}");
         String sessionOutput = out.toString();
         execute(session, "save again.yaml");
@@ -121,7 +121,7 @@ class ShellSessionTest {
         execute(session, "kill n1", "undo");
         assertThat(out)
                 .endsWith(
-                        "undone: kill n1; now at " + wavetank.sim.scenario.text.DurationFormat.format(stepped) + "\n");
+                        "undone: kill n1; now at " + DurationFormat.format(stepped) + "\n");
         assertThat(session.status()).isEqualTo(ShellSession.Status.OK);
         execute(session, "save s.yaml");
         assertThat(files.get("s.yaml")).doesNotContain("kill");

@@ -99,6 +99,7 @@ public sealed interface Action {
         }
     }
 
+    /** Degrades links. {@code bandwidth} is in bytes per second, and {@code loss} is a probability from 0 to 1. */
     record Slow(LinkSelector links, Optional<LatencySpec> latency, OptionalLong bandwidth, OptionalDouble loss)
             implements Fault {
         @Override
@@ -112,6 +113,7 @@ public sealed interface Action {
         }
     }
 
+    /** Stalls all links of the servers. */
     record Clog(ServerSelector target) implements Fault, ServerAction {
         @Override
         public String kind() {
@@ -344,6 +346,7 @@ public sealed interface Action {
         }
     }
 
+    /** Multiplies the time that the servers take to process a request. */
     record Overload(ServerSelector target, double factor) implements Fault, ServerAction {
         @Override
         public String kind() {
@@ -385,6 +388,7 @@ public sealed interface Action {
         }
     }
 
+    /** Leaves the last record of each file partially written. */
     record TearTail(ServerSelector target, FileKind file) implements DiskFault {
         @Override
         public String kind() {
@@ -392,6 +396,7 @@ public sealed interface Action {
         }
     }
 
+    /** Reverts each chunk of a file to older contents, with the given probability (0 to 1). */
     record StaleChunks(ServerSelector target, FileKind file, long chunkBytes, double probability) implements DiskFault {
         @Override
         public String kind() {
@@ -399,6 +404,7 @@ public sealed interface Action {
         }
     }
 
+    /** Puts the given number of writes at the wrong offset. */
     record Misdirect(ServerSelector target, FileKind file, int writes) implements DiskFault {
         @Override
         public String kind() {
@@ -406,6 +412,7 @@ public sealed interface Action {
         }
     }
 
+    /** Makes the given number of fsyncs succeed without persisting anything. */
     record LoseFsync(ServerSelector target, FileKind file, int count) implements DiskFault {
         @Override
         public String kind() {
@@ -442,7 +449,7 @@ public sealed interface Action {
         }
     }
 
-    /** Sets the disk fault budget for the rest of the run. */
+    /** Sets the limit on disk faults for the rest of the run; see {@link Budget}. */
     record SetBudget(Budget budget) implements Operation {
         @Override
         public String kind() {
@@ -572,6 +579,7 @@ public sealed interface Action {
         }
     }
 
+    /** Prints a line in the run's output. */
     record Mark(String label) implements Operation {
         @Override
         public String kind() {

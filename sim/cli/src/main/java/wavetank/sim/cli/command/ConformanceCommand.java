@@ -29,7 +29,10 @@ import wavetank.sim.scenario.text.SpellingSuggester;
                     + " its median is within 10%% and its 95th percentile within 25%% of the reference. The exit"
                     + " status is 1 if any measurement fails.",
             "",
-            "Where disk speed matters, the output names the load on the reference machine (quiet, busy or"
+            "A name such as a-T3 consists of the letter of the experiment and the topology: T3 has three servers,"
+ + " T5 has five.",
+ "",
+ "Where disk speed matters, the output names the load on the reference machine (quiet, busy or"
                     + " busiest), and the simulation uses that machine's fsync latency."
         })
 public final class ConformanceCommand implements Callable<Integer> {
@@ -38,7 +41,7 @@ public final class ConformanceCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "NAME",
             arity = "0..*",
-            description = "Measurements to run, such as a or a-T3 (default: all).")
+            description = "Measurements to run, by name (a-T3) or by experiment (a). Default: all.")
     private List<String> names = new ArrayList<>();
 
     @Option(

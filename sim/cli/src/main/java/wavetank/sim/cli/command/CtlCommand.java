@@ -19,7 +19,7 @@ import wavetank.sim.serve.ControlResponse;
         customSynopsis = "wavetank ctl [-s URL] VERB ARGS...",
         footer = {
             "",
-            "The command is an action in shell syntax, 'status', or 'speed FACTOR':",
+            "The command is 'status', 'speed FACTOR', or an action as in 'wavetank shell':",
             "  wavetank ctl kill n4-c1",
             "  wavetank ctl partition n1 n2 --from n3",
             "  wavetank ctl advance 10s"

@@ -118,7 +118,7 @@ public final class RunCommand implements Callable<Integer> {
     @Option(
             names = "--checks",
             paramLabel = "on|off",
-            description = "off: disable invariant checks; expectations are still evaluated (default: on).")
+            description = "Whether to check invariants (default: on). Expectations are evaluated either way.")
     private String checks = "on";
 
     @Option(names = "--quiet", description = "Print only results and failures.")

@@ -28,7 +28,7 @@ import wavetank.sim.shrink.ScenarioShrinker;
         sortOptions = false,
         footer = {
             "",
-            "Random faults injected by a nemesis become explicit entries under 'faults'. The reduced scenario"
+            "Random faults from the 'nemesis' key become explicit entries under 'faults'. The reduced scenario"
                     + " includes the failing seed."
         })
 public final class ShrinkCommand implements Callable<Integer> {

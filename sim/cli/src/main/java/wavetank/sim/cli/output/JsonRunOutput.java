@@ -72,6 +72,7 @@ public final class JsonRunOutput implements RunOutput {
         });
     }
 
+    /** Writes a {@code heard} event: output of a command that runs in the background, such as {@code nats events}. */
     @Override
     public void onBackgroundOutput(long time, String command, String text) {
         writeLine("heard", line -> {
@@ -86,6 +87,7 @@ public final class JsonRunOutput implements RunOutput {
         writeLine("explain", line -> JsonTreeWriter.writeFields(line, explanation.facts()));
     }
 
+    /** Writes a {@code story} event: a change in the cluster, such as a leader election. */
     @Override
     public void onClusterEvent(long time, String text) {
         writeLine("story", line -> {

@@ -27,6 +27,7 @@ import wavetank.sim.scenario.text.ShellWords;
  *
  * @param file the scenario's file name
  * @param text the scenario's source text
+ * @param checks whether invariants are checked
  * @param until the stop time in µs after t0, if any
  */
 public record RunRecord(String file, String text, long seed, CliStyle style, boolean checks, OptionalLong until) {

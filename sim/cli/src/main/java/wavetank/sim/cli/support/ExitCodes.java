@@ -8,7 +8,7 @@ public final class ExitCodes {
     /** An invariant was violated, an expectation was not met, or a {@code nats} command failed. */
     public static final int FAILED = 1;
 
-    /** The run had too little activity to judge, or an internal error occurred. */
+    /** Too few publishes were acknowledged to judge the run, or an internal error occurred. */
     public static final int INCONCLUSIVE = 2;
 
     /** The scenario or the command line is invalid. */
@@ -19,7 +19,7 @@ public final class ExitCodes {
             Exit status of wavetank:
               0  success: no invariant was violated and all expectations were met
               1  failure: a violation, an unmet expectation or a failed nats command
-              2  inconclusive: too little activity to judge, or an internal error
+              2  inconclusive: too few acknowledged publishes, or an internal error
               3  bad input: an invalid scenario or command line, or a failed build
             With several seeds or files, the exit status is the highest of all runs.
             """;

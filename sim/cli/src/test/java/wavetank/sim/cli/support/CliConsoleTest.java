@@ -33,7 +33,7 @@ final class CliConsoleTest {
     @ParameterizedTest
     @ValueSource(strings = {"run", "sweep"})
     void multiSeedRunStopsWhenStdoutIsClosed(String command, @TempDir Path directory) throws IOException {
-        String scenario = Files.writeString(directory.resolve("few.yaml"), "scenario: Few\nservers: 1\n")
+        String scenario = Files.writeString(directory.resolve("single.yaml"), "scenario: One server\nservers: 1\n")
                 .toString();
         StringBuilder out = new StringBuilder();
         CliConsole console = new CliConsole(

@@ -1,5 +1,6 @@
 package wavetank.sim.scenario.conf;
 
+import java.util.Map;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -63,7 +64,7 @@ final class ServerConfReader {
 
     /** Reads a nested block. A missing block is treated as empty. */
     private SectionValues readSection(SectionValues outer, String key, ConfSection section) {
-        return section.read(outer.block(key).orElse(new Block(outer.location(), java.util.Map.of())), warnings);
+        return section.read(outer.block(key).orElse(new Block(outer.location(), Map.of())), warnings);
     }
 
     private static String validateName(String kind, String name, ConfLocation location) {
@@ -148,7 +149,7 @@ final class ServerConfReader {
         if (value.isPresent() && !(value.get() instanceof Block)) {
             return new SectionValues(
                     top.location("jetstream"),
-                    java.util.Map.of("enabled", new BooleanValue(value.get().location(), isEnabled(value.get()))));
+                    Map.of("enabled", new BooleanValue(value.get().location(), isEnabled(value.get()))));
         }
         return readSection(top, "jetstream", ConfSchema.JETSTREAM);
     }

@@ -1,5 +1,7 @@
 package wavetank.sim.scenario.file;
 
+import wavetank.sim.scenario.SourceLocation;
+import wavetank.sim.scenario.Action;
 import com.google.common.collect.ImmutableMap;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -116,7 +118,7 @@ public final class ActionLineParser {
         known.consumers().forEach(consumer -> declareIfAbsent(line, NameKind.CONSUMER, consumer));
         for (TimelineEntry entry : scenario.timeline()) {
             entry.as().ifPresent(line.context().labels()::add);
-            if (entry.action().orElse(null) instanceof wavetank.sim.scenario.Action.AddServer added) {
+            if (entry.action().orElse(null) instanceof Action.AddServer added) {
                 declareIfAbsent(line, NameKind.SERVER, added.name());
             }
         }
@@ -124,7 +126,7 @@ public final class ActionLineParser {
 
     private static void declareIfAbsent(InputLine line, NameKind kind, String name) {
         if (!line.context().isDeclared(kind, name)) {
-            line.context().declare(kind, name, wavetank.sim.scenario.SourceLocation.UNKNOWN);
+            line.context().declare(kind, name, SourceLocation.UNKNOWN);
         }
     }
 

@@ -43,6 +43,7 @@ final class CommonParsers {
 
     private static final Pattern SUBJECT = Pattern.compile("(?!\\.)[^\\s]*[^\\s.]");
     static final NodeParser<String> SUBJECT_PATTERN = NodeParsers.parsed(CommonParsers::parseSubject, "orders.>");
+    /** A limit, where -1 means unlimited. */
     static final NodeParser<Integer> MAX_INT = NodeParsers.intRange(-1, Integer.MAX_VALUE);
 
     static final NodeParser<LatencySpec> LATENCY = NodeParsers.of(
@@ -88,7 +89,7 @@ final class CommonParsers {
             new NodeSchema.Text(List.of(), List.of()));
 
     static final NodeParser<List<TextTemplate>> ARGUMENTS = NodeParsers.of(
-            value -> keywords(value, value.parse(templateParser(value)::parseArguments)),
+            value -> checkAllReferences(value, value.parse(templateParser(value)::parseArguments)),
             new NodeSchema.Text(List.of(), List.of()));
 
     static final NodeParser<NatsCommandLine> COMMAND = NodeParsers.of(
@@ -179,7 +180,7 @@ final class CommonParsers {
         return template;
     }
 
-    private static List<TextTemplate> keywords(YamlNode value, List<TextTemplate> words) {
+    private static List<TextTemplate> checkAllReferences(YamlNode value, List<TextTemplate> words) {
         words.forEach(word -> template(value, word));
         return words;
     }

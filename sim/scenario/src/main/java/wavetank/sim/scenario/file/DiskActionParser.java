@@ -94,7 +94,7 @@ final class DiskActionParser {
             Key.optional(
                     "budget",
                     NodeParsers.map(NetworkSpecParser.BUDGET_KEYWORD, budget -> (Action) new Action.SetBudget(budget)),
-                    "Changes the disk fault budget."));
+                    "Changes the limit on disk faults (see 'disk.budget')."));
 
     private DiskActionParser() {}
 

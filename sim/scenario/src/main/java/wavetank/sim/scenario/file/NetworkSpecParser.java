@@ -67,7 +67,7 @@ final class NetworkSpecParser {
     private static final Key<DiskSpec.Budget> BUDGET = Key.optional(
             "budget",
             BUDGET_KEYWORD,
-            "With recoverable, a disk fault is skipped if it would leave a group without a majority of intact"
+            "Limit on disk faults. With recoverable, a fault is skipped if it would leave a group without a majority of intact"
                     + " replicas. Default: unrestricted.");
     static final NodeParser<DiskSpec> DISK = MapParser.of(NetworkSpecParser::disk, WRITE, FSYNC, READ, BUDGET);
 

@@ -83,7 +83,7 @@ final class ScenarioSchema {
     private static final Key<NetworkSpec> NETWORK = Key.optional(
             "network", NodeParsers.lazy(() -> NetworkSpecParser.NETWORK), "Network latency, loss and bandwidth.");
     private static final Key<DiskSpec> DISK = Key.optional(
-            "disk", NodeParsers.lazy(() -> NetworkSpecParser.DISK), "Disk latencies and the disk fault budget.");
+            "disk", NodeParsers.lazy(() -> NetworkSpecParser.DISK), "Disk latencies and the limit on disk faults.");
     private static final Key<List<StreamSpec>> STREAMS = Key.optional(
             "streams", NodeParsers.lazy(() -> StreamSpecParser.STREAMS), "Streams that are created before t0.");
     private static final Key<List<WorkloadSpec>> WORKLOAD =

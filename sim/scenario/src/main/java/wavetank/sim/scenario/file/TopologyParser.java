@@ -43,9 +43,9 @@ final class TopologyParser {
     private static final Key<ServerConfig> CONFIG = Key.optional(
             "config", ServerConfigParser.CONFIG, "Options for this server, which override the top-level 'config'.");
     private static final Key<Integer> PORT =
-            Key.optional("port", NodeParsers.intRange(1, MAX_PORT), "Client port under 'wavetank serve'.");
+            Key.optional("port", NodeParsers.intRange(1, MAX_PORT), "Client port for 'wavetank serve'.");
     private static final Key<Integer> HTTP =
-            Key.optional("http", NodeParsers.intRange(1, MAX_PORT), "Monitoring port under 'wavetank serve'.");
+            Key.optional("http", NodeParsers.intRange(1, MAX_PORT), "Monitoring port for 'wavetank serve'.");
 
     private static final MapParser<Topology.Server> SERVER = MapParser.of(
                     f -> new Topology.Server(

@@ -50,7 +50,7 @@ final class VerificationParser {
     private static final Key<Long> STABLE = Key.optional(
             "stable",
             CommonParsers.POSITIVE_DURATION,
-            "How long swarm mode keeps one subset of fault types. Default: 30s.");
+            "With 'swarm', how long one subset of fault types stays in use. Default: 30s.");
     private static final Key<Boolean> SWARM = Key.optional(
             "swarm",
             NodeParsers.yesNo(),

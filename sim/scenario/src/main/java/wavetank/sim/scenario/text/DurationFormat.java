@@ -124,12 +124,6 @@ public final class DurationFormat {
         return millis / 1000 + "." + padded(millis % 1000, 3) + " s";
     }
 
-    /** Formats a duration as seconds without a unit, truncated to one decimal: {@code 14.9}. */
-    public static String formatTenths(long micros) {
-        long tenths = micros / (100 * Micros.MILLISECOND);
-        return tenths / 10 + "." + tenths % 10;
-    }
-
     private static String hoursAndMinutes(long micros) {
         long hours = micros / Micros.HOUR;
         long minutes = micros % Micros.HOUR / Micros.MINUTE;

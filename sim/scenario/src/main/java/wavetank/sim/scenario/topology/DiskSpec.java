@@ -6,7 +6,10 @@ import wavetank.sim.scenario.text.Keyword;
 
 /** Disk latencies and the disk fault budget. The {@code read} latency is per 64 KiB. */
 public record DiskSpec(LatencySpec write, LatencySpec fsync, LatencySpec read, Budget budget) {
-    /** Limits whether disk faults may destroy the last intact copy of a committed record. */
+    /**
+     * The limit on disk faults. With {@code RECOVERABLE}, a disk fault is skipped if it would leave a Raft group
+     * without a majority of intact replicas.
+     */
     public enum Budget implements Keyword {
         RECOVERABLE("recoverable"),
         UNRESTRICTED("unrestricted");

@@ -26,7 +26,7 @@ public record Topology(List<Cluster> clusters) {
      * @param maxMemory JetStream memory limit in bytes
      * @param maxFile JetStream file storage limit in bytes
      * @param config options specific to this server
-     * @param ports the ports it listens on under {@code wavetank serve}
+     * @param ports the ports that {@code wavetank serve} opens for it
      */
     public record Server(
             String name, List<String> tags, long maxMemory, long maxFile, ServerConfig config, Ports ports) {

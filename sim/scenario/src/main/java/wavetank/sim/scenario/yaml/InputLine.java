@@ -1,5 +1,6 @@
 package wavetank.sim.scenario.yaml;
 
+import wavetank.sim.scenario.ScenarioException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -105,7 +106,7 @@ public final class InputLine {
     }
 
     /** Creates an exception located at an offset in the line. */
-    public wavetank.sim.scenario.ScenarioException error(int offset, String problem) {
+    public ScenarioException error(int offset, String problem) {
         return text(offset, offset).error(problem);
     }
 

@@ -2,6 +2,7 @@ package wavetank.sim.scenario.conf;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.charset.StandardCharsets;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -111,7 +112,7 @@ final class RealServerConfTest {
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
                 .start();
-        String output = new String(process.getInputStream().readAllBytes(), java.nio.charset.StandardCharsets.UTF_8);
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         boolean warnsOnly = output.lines()
                 .filter(line -> !line.isBlank())
                 .allMatch(line -> line.contains("invalid use of field") || line.contains("config has no values"));

@@ -67,13 +67,8 @@ class ActionLineParserTest {
                 "explain placement --replicas 3; {explain: placement --replicas 3}",
                 "stop workload; {stop workload: all}",
                 "mark here --we are; {mark: here --we are}",
-                "start that server; {start: all}",
             })
     void parsesLikeTheEquivalentFileEntry(String line, String entry) {
-        if (line.equals("start that server")) {
-            assertThatThrownBy(() -> parseLine(line)).hasMessageContaining("requires an earlier action");
-            return;
-        }
         assertThat(parseLine(line).toString().replaceFirst("SourceLocation\\[[^]]*]", ""))
                 .isEqualTo(parseInFile(entry).toString().replaceFirst("SourceLocation\\[[^]]*]", ""));
     }
@@ -91,6 +86,7 @@ class ActionLineParserTest {
                 "until ORDERS is happy; 1:7: invalid condition 'ORDERS is happy' (closest form: 'X is current')",
                 "wipe n1-c1 --for 5s; 1:18: 'for' is valid only with a reversible fault",
                 "kill leader of ODRERS; 1:16: unknown stream 'ODRERS' (did you mean 'ORDERS'?)",
+                "start that server; 1:7: 'that server' requires an earlier action",
                 "explain why; 1:9: unknown explain topic 'why'",
                 "heal F9; 1:6: unknown fault F9 (faults in the timeline: 0)",
                 "api; 1:4: 'api' requires a subject, such as $JS.API.INFO",

@@ -2,6 +2,7 @@ package wavetank.sim.scenario.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Optional;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -58,7 +59,7 @@ final class ExampleScenariosTest {
         assertThat(publish.rate().dueMicros(1)).isEqualTo(10_000);
         assertThat(scenario.timeline().get(0).action())
                 .contains(new Action.Kill(
-                        new ServerSelector.LeaderOf(new GroupRef.Stream("ORDERS")), java.util.Optional.empty()));
+                        new ServerSelector.LeaderOf(new GroupRef.Stream("ORDERS")), Optional.empty()));
         assertThat(scenario.timeline().get(0).as()).contains("victim");
         assertThat(scenario.timeline().get(1).trigger()).isInstanceOf(Trigger.OnCondition.class);
         assertThat(scenario.timeline().get(1).action()).isEmpty();
@@ -99,7 +100,7 @@ final class ExampleScenariosTest {
         assertThat(scenario.seeds()).isEqualTo(Seeds.of(1, 100));
         assertThat(scenario.timeline().get(0).action())
                 .contains(new Action.PowerOff(
-                        new ServerSelector.All(), 1_000_000, UnsyncedWrites.LOSE, java.util.Optional.empty()));
+                        new ServerSelector.All(), 1_000_000, UnsyncedWrites.LOSE, Optional.empty()));
         assertThat(scenario.allow()).hasSize(6);
         assertThat(scenario.expect().get(0).expectation())
                 .isEqualTo(new Expectation.InSeeds(

@@ -10,9 +10,9 @@ import org.junit.jupiter.api.Test;
 import wavetank.sim.scenario.ScenarioException;
 
 /**
- * Golden test of the parser's error messages. Each case in {@code errors.txt} consists of a snippet, {@code ----},
- * the message and a blank line. A snippet without {@code scenario:} is appended to a minimal header.
- * {@code -Dgolden.rewrite=true} regenerates the messages.
+ * Golden test of the parser's error messages. Each case in {@code errors.txt} consists of a snippet, {@code ----}, the
+ * message and a blank line. A snippet is appended to a minimal header unless it contains {@code scenario:} or starts
+ * with the marker {@code %}. {@code -Dgolden.rewrite=true} regenerates the messages.
  */
 final class ScenarioErrorsTest {
     private static final String HEADER = "scenario: A test\nservers: 3\n";

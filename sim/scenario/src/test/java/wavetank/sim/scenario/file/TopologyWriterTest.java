@@ -42,7 +42,7 @@ final class TopologyWriterTest {
 
     @Test
     void inlinesTopologyOnlyIfOverridden() {
-        String original = "scenario: A\nservers: 3 # as many as we have\nstreams: [{name: S}]\n";
+        String original = "scenario: A\nservers: 3 # a comment\nstreams: [{name: S}]\n";
         Scenario scenario = ScenarioReader.read("a.yaml", original);
         assertThat(TopologyWriter.inlineTopology(original, scenario, false)).isEqualTo(original);
         assertThat(TopologyWriter.inlineTopology(original, scenario, true))

@@ -3,6 +3,7 @@ package wavetank.sim.scenario.phrase;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -92,7 +93,7 @@ final class PhraseParsersTest {
                 .isEqualTo(new Condition.HasMessages("ORDERS", 10_000));
         assertThat(ConditionParser.parse("workloads done and ORDERS is current"))
                 .isEqualTo(new Condition.And(
-                        java.util.List.of(new Condition.WorkloadsDone(), new Condition.IsCurrent(ORDERS))));
+                        List.of(new Condition.WorkloadsDone(), new Condition.IsCurrent(ORDERS))));
     }
 
     @ParameterizedTest

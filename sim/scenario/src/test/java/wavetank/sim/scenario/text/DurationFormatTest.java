@@ -69,9 +69,8 @@ final class DurationFormatTest {
     }
 
     @Test
-    void formatsSecondsAndTenths() {
+    void formatsSeconds() {
         assertThat(DurationFormat.formatSeconds(4_862_100)).isEqualTo("4.862 s");
-        assertThat(DurationFormat.formatTenths(14_960_000)).isEqualTo("14.9");
     }
 
     @Property
