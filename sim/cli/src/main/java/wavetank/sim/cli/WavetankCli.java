@@ -113,7 +113,7 @@ public final class WavetankCli {
             command.setStopAtPositional(passesThrough).setUnmatchedOptionsArePositionalParams(passesThrough);
             commands.addSubcommand(name, command);
         }
-        commands.setColorScheme(CommandLine.Help.defaultColorScheme(console.hasColour() ? Ansi.ON : Ansi.OFF));
+        commands.setColorScheme(CommandLine.Help.defaultColorScheme(console.hasColor() ? Ansi.ON : Ansi.OFF));
         commands.setOut(printer(console));
         return commands;
     }

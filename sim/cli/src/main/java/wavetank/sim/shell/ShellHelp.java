@@ -41,7 +41,7 @@ final class ShellHelp {
         text.append("Selectors: n1-c1; n1-c1, n2-c1; leader of X; one follower of X; replicas of X;"
                 + " one; minority; all but n1-c1\n");
         text.append("Shell commands:\n");
-        ShellSession.BUILTINS.forEach((command, forVerb) -> text.append(formatLine(command, forVerb)));
+        ShellSession.BUILTINS.forEach((command, description) -> text.append(formatLine(command, description)));
         return text.toString();
     }
 

@@ -1,10 +1,9 @@
 package wavetank.sim.shell;
 
-import java.util.Locale;
-import wavetank.sim.scenario.Action;
 import com.google.common.collect.ImmutableMap;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -19,6 +18,7 @@ import wavetank.sim.natscli.format.CliStyle;
 import wavetank.sim.natscli.prompt.Prompter;
 import wavetank.sim.run.ScenarioRun;
 import wavetank.sim.run.output.RunOutput;
+import wavetank.sim.scenario.Action;
 import wavetank.sim.scenario.GroupRef;
 import wavetank.sim.scenario.Scenario;
 import wavetank.sim.scenario.ScenarioException;
@@ -259,10 +259,10 @@ public final class ShellSession {
 
     private void runEntry(String line) {
         ActionLineParser.ParsedEntry parsed = run.parseLine(source, lineNumber, line);
-        runEntry(line.strip(), parsed.parseEntry(), parsed.node());
+        runEntry(line.strip(), parsed.entry(), parsed.node());
     }
 
-    private void runEntry(String line, TimelineEntry entry, YamlNode value) {
+    private void runEntry(String line, TimelineEntry entry, YamlNode node) {
         TimelineEntry executable = HistoryItem.toExecutable(entry);
         long start = run.time();
         long failures = run.result().unmetCount();
@@ -277,7 +277,7 @@ public final class ShellSession {
         }
         boolean isCommand = executable.action().orElse(null) instanceof Action.Show;
         boolean failed = run.result().unmetCount() > failures || (isCommand && run.lastExit() != 0);
-        HistoryItem item = new HistoryItem(line, executable, value, answers, start, run.time(), failed);
+        HistoryItem item = new HistoryItem(line, executable, node, answers, start, run.time(), failed);
         history.add(item);
         run.replaceLastEntry(item.forReplay());
     }
@@ -286,19 +286,19 @@ public final class ShellSession {
         long count = argument.isEmpty() ? 1 : parseCount(argument, offset);
         for (long i = 0; i < count; i++) {
             long start = run.time();
-            long[] seen = {0};
+            long[] eventCount = {0};
             long elapsed = run.step(event -> {
-                seen[0]++;
+                eventCount[0]++;
                 out.accept(event);
             });
             out.accept(
-                    seen[0] == 0
+                    eventCount[0] == 0
                             ? "now at " + DurationFormat.format(run.time()) + "; only timers and commands ran\n"
                             : "");
             String line = "advance " + DurationFormat.format(elapsed).replace("µ", "u");
             ActionLineParser.ParsedEntry parsed =
                     ActionLineParser.parse(source, lineNumber, line, base, ActionLineParser.KnownAssets.NONE);
-            history.add(new HistoryItem(line, parsed.parseEntry(), parsed.node(), List.of(), start, run.time(), false));
+            history.add(new HistoryItem(line, parsed.entry(), parsed.node(), List.of(), start, run.time(), false));
         }
     }
 
@@ -327,9 +327,9 @@ public final class ShellSession {
                 && run.time() <= until
                 && dueTime(timeline.get(timelinePosition)) <= until) {
             TimelineEntry next = timeline.get(timelinePosition);
-            YamlNode value = timelineNodes.get(timelinePosition);
+            YamlNode node = timelineNodes.get(timelinePosition);
             timelinePosition++;
-            runEntry(PLAY, next, value);
+            runEntry(PLAY, next, node);
         }
         if (until != Micros.NEVER && until > run.time()) {
             runEntry("advance " + DurationFormat.format(until - run.time()).replace("µ", "u"));
@@ -348,11 +348,11 @@ public final class ShellSession {
 
     /** Restarts the run and replays the history with output muted. */
     private void replayHistory() {
-        ScenarioRun fresh = startRun();
+        ScenarioRun newRun = startRun();
         output.setMuted(true);
-        history.forEach(item -> fresh.execute(item.forReplay()));
+        history.forEach(item -> newRun.execute(item.forReplay()));
         output.setMuted(false);
-        run = fresh;
+        run = newRun;
         timelinePosition =
                 (int) history.stream().filter(item -> item.text().equals(PLAY)).count();
     }
@@ -419,8 +419,8 @@ public final class ShellSession {
 
     private void printHistory() {
         for (HistoryItem item : history) {
-            out.accept(String.format(
-                    Locale.ROOT, "%10s  %s\n", DurationFormat.formatMillis(item.start()), item.text()));
+            out.accept(
+                    String.format(Locale.ROOT, "%10s  %s\n", DurationFormat.formatMillis(item.start()), item.text()));
         }
     }
 

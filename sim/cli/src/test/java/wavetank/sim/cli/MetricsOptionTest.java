@@ -44,7 +44,7 @@ final class MetricsOptionTest {
     private String scenario = "";
 
     @BeforeEach
-    void write() throws IOException {
+    void setUp() throws IOException {
         scenario = Files.writeString(directory.resolve("load.yaml"), LOAD).toString();
     }
 

@@ -39,7 +39,7 @@ final class ReadmeTest {
     }
 
     @Test
-    void everyCommandItShowsExists() throws IOException {
+    void everyDocumentedCommandExists() throws IOException {
         CliConsole silentConsole = CliConsole.piped(text -> {}, text -> {}, new TreeMap<>());
         assertThat(commandLines()).isNotEmpty().allSatisfy(line -> assertThat(
                         WavetankCli.createCommandLine(silentConsole).getSubcommands())
@@ -47,7 +47,7 @@ final class ReadmeTest {
     }
 
     @Test
-    void everyFileItNamesExists() throws IOException {
+    void everyDocumentedFileExists() throws IOException {
         for (List<String> line : commandLines()) {
             for (String word : line) {
                 if (word.startsWith("scenarios/")) {
@@ -59,7 +59,7 @@ final class ReadmeTest {
 
     /** {@code .ci/readme} regenerates the output. */
     @Test
-    void theOutputItShowsIsReal() throws IOException {
+    void documentedOutputMatchesARealRun() throws IOException {
         String path = "scenarios/administration.yaml";
         String real = CliResult.run("run", path).out();
         List<String> shown = shownOutput();
@@ -74,7 +74,7 @@ final class ReadmeTest {
     }
 
     @Test
-    void theScenarioItShowsRuns(@TempDir Path directory) throws IOException {
+    void documentedScenarioPasses(@TempDir Path directory) throws IOException {
         String yaml = readme().replaceFirst("(?s).*```yaml\n", "").replaceFirst("(?s)```.*", "");
         Path file = Files.writeString(directory.resolve("shown.yaml"), yaml);
         CliResult run = CliResult.run("run", file.toString());

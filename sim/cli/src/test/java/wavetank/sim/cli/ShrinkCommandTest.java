@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 import wavetank.sim.cli.support.ExitCodes;
 
 final class ShrinkCommandTest {
-    private static final String LOSSES =
+    private static final String LOSSY_SCENARIO =
             """
             scenario: Several faults
             about: Only one of the faults loses messages.
@@ -44,7 +44,7 @@ final class ShrinkCommandTest {
     @Test
     void reducedScenarioFailsInTheSameWay() throws IOException {
         String target = directory.resolve("small.yaml").toString();
-        CliResult shrunk = CliResult.run("shrink", file(LOSSES), "-o", target);
+        CliResult shrunk = CliResult.run("shrink", file(LOSSY_SCENARIO), "-o", target);
         assertThat(shrunk.status()).as(shrunk.err()).isEqualTo(ExitCodes.OK);
         assertThat(shrunk.err())
                 .startsWith("wavetank: UNMET lost: 0: 19 lines reduced to ")
@@ -66,7 +66,7 @@ final class ShrinkCommandTest {
 
     @Test
     void replacesNemesisWithExplicitFaults() throws IOException {
-        String withNemesis = LOSSES.replaceFirst(
+        String withNemesis = LOSSY_SCENARIO.replaceFirst(
                 "(?s)timeline:.*run for: 7s",
                 "nemesis: {faults: [power off, pause], swarm: no, every: 4s, most at once: 3, until: 25s}\nrun for: 30s");
         CliResult shrunk = CliResult.run("shrink", file(withNemesis), "--seed", "4", "--runs", "40");
@@ -79,7 +79,7 @@ final class ShrinkCommandTest {
 
     /** Without the fault there would be no election at all, which is a different failure. */
     @Test
-    void keepsTheFaultBehindALateElection() throws IOException {
+    void keepsTheFaultThatCausesASlowElection() throws IOException {
         CliResult shrunk = CliResult.run(
                 "shrink",
                 file(
@@ -99,7 +99,7 @@ final class ShrinkCommandTest {
 
     @Test
     void picksTheFailingRunOfARecording() throws IOException {
-        String late = file(
+        String slowElections = file(
                 """
                 scenario: Some elections are too slow
                 servers: 3
@@ -109,7 +109,7 @@ final class ShrinkCommandTest {
                 expect: ['new leader of ORDERS within: 6s']
                 """);
         String record = directory.resolve("record").toString();
-        CliResult runs = CliResult.run("run", late, "--seeds", "2..9", "--record", record);
+        CliResult runs = CliResult.run("run", slowElections, "--seeds", "2..9", "--record", record);
         assertThat(runs.out()).contains("\nPASS seed=2 ").contains("\nFAIL seed=");
         CliResult shrunk = CliResult.run("shrink", record);
         assertThat(shrunk.status()).as(shrunk.err()).isEqualTo(ExitCodes.OK);

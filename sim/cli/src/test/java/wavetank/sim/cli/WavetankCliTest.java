@@ -83,9 +83,9 @@ final class WavetankCliTest {
         file("a.yaml", SMALL + "run for: 5s\n");
         file("b.yaml", SMALL.replace("a leader", "no leader"));
         file("c.yaml", SMALL + "seed: 1..3\n");
-        CliResult one = CliResult.run("run", directory.toString(), "--jobs", "1");
-        assertThat(one.out()).contains("a.yaml", "b.yaml", "c.yaml", "3 scenarios: ");
-        assertThat(CliResult.run("run", directory.toString(), "--jobs", "3")).isEqualTo(one);
+        CliResult singleJob = CliResult.run("run", directory.toString(), "--jobs", "1");
+        assertThat(singleJob.out()).contains("a.yaml", "b.yaml", "c.yaml", "3 scenarios: ");
+        assertThat(CliResult.run("run", directory.toString(), "--jobs", "3")).isEqualTo(singleJob);
     }
 
     /** Overlapping subjects are detected only when the streams are created, not when the file is parsed. */
@@ -328,7 +328,7 @@ final class WavetankCliTest {
     }
 
     @Test
-    void conformanceRejectsUnknownMeasure() {
+    void conformanceRejectsUnknownMeasurement() {
         CliResult result = CliResult.run("conformance", "c-T4");
         assertThat(result.status()).isEqualTo(ExitCodes.BAD_INPUT);
         assertThat(result.err()).contains("unknown measurement 'c-T4'", "c-T3");

@@ -96,7 +96,7 @@ class ShellSessionTest {
     }
 
     @Test
-    void rewindLeavesNoTrace() {
+    void rewoundSessionMatchesAFreshOne() {
         ShellSession rewound = session(BASE);
         execute(rewound, "advance 3s", "kill n1", "advance 20s", "nats stream ls");
         execute(rewound, "rewind " + DurationFormat.format(rewound.time() - 2_000_000));
@@ -114,14 +114,12 @@ class ShellSessionTest {
     }
 
     @Test
-    void stepsAndUndoneLinesLeaveNoTrace() {
+    void undoAfterStepsRestoresTimeAndHistory() {
         ShellSession session = execute(session(BASE), "partition n5", "heal F1", "advance 1s", "step 3");
         long stepped = session.time();
         assertThat(stepped).isGreaterThan(1_000_000);
         execute(session, "kill n1", "undo");
-        assertThat(out)
-                .endsWith(
-                        "undone: kill n1; now at " + DurationFormat.format(stepped) + "\n");
+        assertThat(out).endsWith("undone: kill n1; now at " + DurationFormat.format(stepped) + "\n");
         assertThat(session.status()).isEqualTo(ShellSession.Status.OK);
         execute(session, "save s.yaml");
         assertThat(files.get("s.yaml")).doesNotContain("kill");
@@ -198,7 +196,7 @@ class ShellSessionTest {
     }
 
     @Test
-    void helpFitsATerminalOf100Columns() {
+    void helpLinesHaveAtMost110Columns() {
         execute(session(BASE), "help", "help kill", "help explain", "help rewind");
         assertThat(out.toString().lines().filter(line -> line.length() > 110)).isEmpty();
         assertThat(out).contains("kill leader of ORDERS", "rewind T", "peer-remove stream STREAM SERVER");

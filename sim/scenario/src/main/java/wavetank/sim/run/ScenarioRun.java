@@ -397,7 +397,7 @@ public final class ScenarioRun {
                 line,
                 scenarioWithManualEntries(),
                 context.inspector().knownNames());
-        TimelineExecutor.requireSupported(source, List.of(parsed.parseEntry()));
+        TimelineExecutor.requireSupported(source, List.of(parsed.entry()));
         return parsed;
     }
 

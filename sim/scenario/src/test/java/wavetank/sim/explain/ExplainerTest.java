@@ -35,7 +35,7 @@ class ExplainerTest {
 
     private void execute(String... lines) {
         for (String line : lines) {
-            run.execute(run.parseLine("typed", 1, line).parseEntry());
+            run.execute(run.parseLine("typed", 1, line).entry());
         }
     }
 

@@ -100,7 +100,7 @@ class PlacementPredictionTest {
     }
 
     private static void execute(ScenarioRun run, String line) {
-        run.execute(run.parseLine("typed", 1, line).parseEntry());
+        run.execute(run.parseLine("typed", 1, line).entry());
     }
 
     @Property(tries = 60)

@@ -53,7 +53,7 @@ final class ControlInterpreter {
         }
         try {
             output.drainResponse();
-            run.execute(run.parseLine(SOURCE, ++lineCount, text).parseEntry());
+            run.execute(run.parseLine(SOURCE, ++lineCount, text).entry());
             return output.drainResponse();
         } catch (ScenarioException e) {
             return ControlResponse.error(String.valueOf(e.getMessage()));

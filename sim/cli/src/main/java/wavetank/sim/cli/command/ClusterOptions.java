@@ -11,7 +11,6 @@ import wavetank.sim.natscli.format.CliStyle;
 import wavetank.sim.run.ScenarioRun;
 import wavetank.sim.run.output.RunOutput;
 import wavetank.sim.scenario.Scenario;
-import wavetank.sim.scenario.ScenarioBuilder;
 import wavetank.sim.scenario.file.TopologyWriter;
 import wavetank.sim.scenario.topology.ClusterDefinition;
 
@@ -59,8 +58,8 @@ final class ClusterOptions {
     }
 
     /** Returns the requested seed, or the scenario's first seed if none was requested. */
-    static long resolveSeed(String flag, CliConsole console, Scenario scenario) {
-        return OptionValues.seed(flag, console).orElse(scenario.seeds()).stream()
+    static long resolveSeed(String optionValue, CliConsole console, Scenario scenario) {
+        return OptionValues.seed(optionValue, console).orElse(scenario.seeds()).stream()
                 .findFirst()
                 .orElseThrow();
     }
@@ -69,8 +68,8 @@ final class ClusterOptions {
      * Runs a scenario to the given time, or to its end for {@link Micros#NEVER}, recording the elections that
      * {@code explain} needs.
      */
-    static ScenarioRun runUntil(Scenario scenario, long resolveSeed, CliStyle style, RunOutput output, long time) {
-        ScenarioRun run = new ScenarioRun(scenario, resolveSeed, style, output);
+    static ScenarioRun runUntil(Scenario scenario, long seed, CliStyle style, RunOutput output, long time) {
+        ScenarioRun run = new ScenarioRun(scenario, seed, style, output);
         run.recordElections();
         run.setUp();
         if (time == Micros.NEVER) {

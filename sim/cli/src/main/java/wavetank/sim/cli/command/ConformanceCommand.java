@@ -30,9 +30,9 @@ import wavetank.sim.scenario.text.SpellingSuggester;
                     + " status is 1 if any measurement fails.",
             "",
             "A name such as a-T3 consists of the letter of the experiment and the topology: T3 has three servers,"
- + " T5 has five.",
- "",
- "Where disk speed matters, the output names the load on the reference machine (quiet, busy or"
+                    + " T5 has five.",
+            "",
+            "Where disk speed matters, the output names the load on the reference machine (quiet, busy or"
                     + " busiest), and the simulation uses that machine's fsync latency."
         })
 public final class ConformanceCommand implements Callable<Integer> {
@@ -63,13 +63,13 @@ public final class ConformanceCommand implements Callable<Integer> {
         if (seeds < 1) {
             throw new UsageException("--seeds must be at least 1");
         }
-        List<TimingMeasurement> selected = selectedMeasures();
+        List<TimingMeasurement> selected = selectedMeasurements();
         int status = ExitCodes.OK;
         if (!json) {
             console.out().accept(ComparisonTable.header());
         }
-        for (TimingMeasurement measure : selected) {
-            TimingComparison comparison = measure.compare(sample(measure));
+        for (TimingMeasurement measurement : selected) {
+            TimingComparison comparison = measurement.compare(sample(measurement));
             console.out().accept(json ? formatJson(comparison) : ComparisonTable.row(comparison));
             status = comparison.isOk() ? status : ExitCodes.FAILED;
         }
@@ -80,30 +80,30 @@ public final class ConformanceCommand implements Callable<Integer> {
      * Runs the seeds in parallel. The runs are independent and the results stay in seed order, so the output is
      * deterministic.
      */
-    private double[] sample(TimingMeasurement measure) {
-        return LongStream.rangeClosed(1, measure.runCount(seeds))
+    private double[] sample(TimingMeasurement measurement) {
+        return LongStream.rangeClosed(1, measurement.runCount(seeds))
                 .parallel()
-                .mapToObj(measure::times)
+                .mapToObj(measurement::times)
                 .flatMapToDouble(DoubleStream::of)
                 .toArray();
     }
 
-    private List<TimingMeasurement> selectedMeasures() {
+    private List<TimingMeasurement> selectedMeasurements() {
         List<String> known =
                 TimingMeasurement.ALL.stream().map(TimingMeasurement::name).toList();
         for (String name : names) {
-            if (TimingMeasurement.ALL.stream().noneMatch(measure -> matches(measure, name))) {
+            if (TimingMeasurement.ALL.stream().noneMatch(measurement -> matches(measurement, name))) {
                 throw new UsageException("unknown measurement '" + name + "'"
                         + SpellingSuggester.didYouMean(name, known) + "; expected one of " + String.join(", ", known));
             }
         }
         return TimingMeasurement.ALL.stream()
-                .filter(measure -> names.isEmpty() || names.stream().anyMatch(name -> matches(measure, name)))
+                .filter(measurement -> names.isEmpty() || names.stream().anyMatch(name -> matches(measurement, name)))
                 .toList();
     }
 
-    private static boolean matches(TimingMeasurement measure, String name) {
-        return measure.name().equals(name) || measure.name().startsWith(name + "-");
+    private static boolean matches(TimingMeasurement measurement, String name) {
+        return measurement.name().equals(name) || measurement.name().startsWith(name + "-");
     }
 
     private static String formatJson(TimingComparison comparison) {
@@ -123,15 +123,15 @@ public final class ConformanceCommand implements Callable<Integer> {
         });
     }
 
-    private static void writeQuantiles(JsonGenerator out, String name, Quantiles q) {
+    private static void writeQuantiles(JsonGenerator out, String name, Quantiles quantiles) {
         out.writeObjectPropertyStart(name);
-        out.writeNumberProperty("n", q.count());
-        out.writeNumberProperty("min", q.min());
-        out.writeNumberProperty("p25", q.quantile(0.25));
-        out.writeNumberProperty("median", q.median());
-        out.writeNumberProperty("p75", q.quantile(0.75));
-        out.writeNumberProperty("p95", q.quantile(0.95));
-        out.writeNumberProperty("max", q.max());
+        out.writeNumberProperty("n", quantiles.count());
+        out.writeNumberProperty("min", quantiles.min());
+        out.writeNumberProperty("p25", quantiles.quantile(0.25));
+        out.writeNumberProperty("median", quantiles.median());
+        out.writeNumberProperty("p75", quantiles.quantile(0.75));
+        out.writeNumberProperty("p95", quantiles.quantile(0.95));
+        out.writeNumberProperty("max", quantiles.max());
         out.writeEndObject();
     }
 }

@@ -88,10 +88,10 @@ public final class NatsCommand implements Callable<Integer> {
                 .withDefaultUser(credentials.user(), credentials.password())
                 .withContext(scenario.title())
                 .withPrograms(new SubprocessRunner());
-        try (LazyTerminalPrompter terminal = new LazyTerminalPrompter(console.hasColour())) {
+        try (LazyTerminalPrompter terminal = new LazyTerminalPrompter(console.hasColor())) {
             Prompter prompter = console.isInteractive() ? terminal : Prompter.piped(console::readLine);
             CommandIo io = new CommandIo(
-                    console.out(), console.err(), prompter, console.width(), console.rows(), console.hasColour());
+                    console.out(), console.err(), prompter, console.width(), console.rows(), console.hasColor());
             int exit = NatsCli.run(args, io, environment);
             if (dialer.finishCommand()) {
                 run.runRemaining();

@@ -24,8 +24,8 @@ final class OptionValues {
 
     private OptionValues() {}
 
-    static CliStyle style(String flag, CliConsole console) {
-        String name = flag.isEmpty() ? console.getenv("WAVETANK_STYLE") : flag;
+    static CliStyle style(String optionValue, CliConsole console) {
+        String name = optionValue.isEmpty() ? console.getenv("WAVETANK_STYLE") : optionValue;
         if (name.isEmpty()) {
             return CliStyle.MODERN;
         }
@@ -36,17 +36,17 @@ final class OptionValues {
                         + SpellingSuggester.didYouMean(name, known) + "; expected one of " + String.join(", ", known)));
     }
 
-    static boolean parseOnOff(String flag) {
-        return switch (flag) {
+    static boolean parseOnOff(String optionValue) {
+        return switch (optionValue) {
             case "on" -> true;
             case "off" -> false;
-            default -> throw new UsageException("invalid value '" + flag + "': expected on or off");
+            default -> throw new UsageException("invalid value '" + optionValue + "': expected on or off");
         };
     }
 
     /** Returns the seeds from the option or {@code WAVETANK_SEED}, or empty if neither is set. */
-    static Optional<Seeds> seeds(String flag, CliConsole console) {
-        String text = flag.isEmpty() ? console.getenv("WAVETANK_SEED") : flag;
+    static Optional<Seeds> seeds(String optionValue, CliConsole console) {
+        String text = optionValue.isEmpty() ? console.getenv("WAVETANK_SEED") : optionValue;
         if (text.isEmpty()) {
             return Optional.empty();
         }
@@ -58,8 +58,8 @@ final class OptionValues {
     }
 
     /** Like {@link #seeds}, but rejects more than one seed. */
-    static Optional<Seeds> seed(String flag, CliConsole console) {
-        Optional<Seeds> seeds = seeds(flag, console);
+    static Optional<Seeds> seed(String optionValue, CliConsole console) {
+        Optional<Seeds> seeds = seeds(optionValue, console);
         if (seeds.isPresent() && seeds.get().isMultiple()) {
             throw new UsageException("invalid seed '" + seeds.get().text() + "': this command takes a single seed");
         }

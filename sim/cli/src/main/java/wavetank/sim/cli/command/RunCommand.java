@@ -185,15 +185,15 @@ public final class RunCommand implements Callable<Integer> {
                 !json && paths.stream().anyMatch(ScenarioFiles::isDirectory) ? new ScenarioTally() : null;
         int status = ExitCodes.OK;
         try (RunArtifacts files = new RunArtifacts(trace, record, html, metrics, outDirectory);
-                RunExecutor workers = new RunExecutor(jobs)) {
-            List<ScheduledRuns> all = new ArrayList<>();
+                RunExecutor executor = new RunExecutor(jobs)) {
+            List<ScheduledRuns> scheduledRuns = new ArrayList<>();
             for (Scenario scenario : scenarios) {
-                all.add(new ScheduledRuns(
+                scheduledRuns.add(new ScheduledRuns(
                         scenario,
                         scheduleRuns(
-                                scenario, outputStyle, checkInvariants, end, files, scenarioTally != null, workers)));
+                                scenario, outputStyle, checkInvariants, end, files, scenarioTally != null, executor)));
             }
-            for (ScheduledRuns scheduled : all) {
+            for (ScheduledRuns scheduled : scheduledRuns) {
                 status = Math.max(
                         status,
                         RunExecutor.statusOf(
@@ -229,7 +229,7 @@ public final class RunCommand implements Callable<Integer> {
             OptionalLong end,
             RunArtifacts files,
             boolean failuresOnly,
-            RunExecutor workers) {
+            RunExecutor executor) {
         boolean sequential =
                 files.hasSharedFile() || jobs == 1 || (!scenario.seeds().isMultiple() && !failuresOnly);
         String text = files.needsScenarioText() ? ScenarioFiles.selfContainedText(scenario, config.isPresent()) : "";
@@ -247,7 +247,7 @@ public final class RunCommand implements Callable<Integer> {
             runs.add(
                     sequential
                             ? () -> new RunExecutor.CompletedRun("", task.apply(console.out()))
-                            : workers.submitRun(task));
+                            : executor.submitRun(task));
         });
         return runs;
     }

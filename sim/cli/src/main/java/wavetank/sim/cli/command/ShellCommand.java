@@ -145,7 +145,7 @@ public final class ShellCommand implements Callable<Integer> {
     private int runInteractive(ShellSession session) {
         try (Terminal terminal = TerminalBuilder.builder().system(true).build()) {
             session.setEcho(false);
-            session.setPrompter(new TerminalPrompter(terminal, console.hasColour()));
+            session.setPrompter(new TerminalPrompter(terminal, console.hasColor()));
             LineReader reader = LineReaderBuilder.builder()
                     .terminal(terminal)
                     .appName("wavetank")

@@ -47,7 +47,7 @@ public final class ShrinkCommand implements Callable<Integer> {
             names = "-o",
             paramLabel = "FILE",
             description = "Write the reduced scenario to this file (default: stdout).")
-    private String target = "";
+    private String outputFile = "";
 
     @Mixin
     private ConfigOption config = new ConfigOption();
@@ -95,7 +95,7 @@ public final class ShrinkCommand implements Callable<Integer> {
     }
 
     private int shrink(Scenario scenario, String text, Seeds seeds) {
-        try (RunExecutor workers = new RunExecutor(jobs)) {
+        try (RunExecutor executor = new RunExecutor(jobs)) {
             FailingSeed failing = seeds.stream()
                     .boxed()
                     .flatMap(candidateSeed ->
@@ -106,12 +106,12 @@ public final class ShrinkCommand implements Callable<Integer> {
                     .orElseThrow(() -> new UsageException(
                             file + " does not fail with seed " + seeds.text() + "; nothing to shrink"));
             ScenarioShrinker shrinker = new ScenarioShrinker(
-                    file, failing.seed(), failing.failure(), tests -> findFirstPassing(tests, workers), maxRuns);
+                    file, failing.seed(), failing.failure(), tests -> findFirstPassing(tests, executor), maxRuns);
             String reduced = "# " + failing.failure().summary() + "\n" + shrinker.shrink(text);
-            if (target.isEmpty()) {
+            if (outputFile.isEmpty()) {
                 console.out().accept(reduced);
             } else {
-                try (TextFileWriter writer = new TextFileWriter(target)) {
+                try (TextFileWriter writer = new TextFileWriter(outputFile)) {
                     writer.writeLine(reduced.stripTrailing());
                 }
             }
@@ -119,7 +119,7 @@ public final class ShrinkCommand implements Callable<Integer> {
             console.printError(failing.failure().summary() + ": " + countLines(text) + " lines reduced to "
                     + countLines(reduced) + " in "
                     + shrinker.trialCount() + " runs"
-                    + (target.isEmpty() ? "" : "; ./wavetank run " + ShellWords.quote(target)));
+                    + (outputFile.isEmpty() ? "" : "; ./wavetank run " + ShellWords.quote(outputFile)));
         }
         return ExitCodes.OK;
     }
@@ -132,7 +132,7 @@ public final class ShrinkCommand implements Callable<Integer> {
      * Returns the index of the first test that returns true. Tests run in parallel batches, and the result does not
      * depend on the batch size.
      */
-    private OptionalInt findFirstPassing(List<BooleanSupplier> tests, RunExecutor workers) {
+    private OptionalInt findFirstPassing(List<BooleanSupplier> tests, RunExecutor executor) {
         for (int from = 0; from < tests.size(); from += jobs) {
             attempts += Math.min(jobs, tests.size() - from);
             if (console.showsProgress()) {
@@ -140,7 +140,7 @@ public final class ShrinkCommand implements Callable<Integer> {
             }
             List<Callable<Boolean>> results = new ArrayList<>();
             for (BooleanSupplier test : tests.subList(from, Math.min(from + jobs, tests.size()))) {
-                results.add(workers.submit(test::getAsBoolean));
+                results.add(executor.submit(test::getAsBoolean));
             }
             for (int i = 0; i < results.size(); i++) {
                 if (await(results.get(i))) {

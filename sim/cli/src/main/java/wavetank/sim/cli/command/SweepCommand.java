@@ -89,19 +89,19 @@ public final class SweepCommand implements Callable<Integer> {
             ResultDirectory.checkDistinctNames(outDirectory, scenarios);
         }
         boolean isTable = !json && (paths.size() > 1 || ScenarioFiles.isDirectory(paths.get(0)));
-        try (RunExecutor workers = new RunExecutor(jobs)) {
-            List<List<Callable<RunExecutor.CompletedRun>>> all = new ArrayList<>();
+        try (RunExecutor executor = new RunExecutor(jobs)) {
+            List<List<Callable<RunExecutor.CompletedRun>>> runsByScenario = new ArrayList<>();
             for (Scenario scenario : scenarios) {
                 List<Callable<RunExecutor.CompletedRun>> runs = new ArrayList<>();
-                shardSeeds.forEach(seed -> runs.add(workers.submitRun(out -> run(scenario, seed, isTable, out))));
-                all.add(runs);
+                shardSeeds.forEach(seed -> runs.add(executor.submitRun(out -> run(scenario, seed, isTable, out))));
+                runsByScenario.add(runs);
             }
-            return isTable ? printTable(scenarios, all) : printResults(scenarios, all);
+            return isTable ? printTable(scenarios, runsByScenario) : printResults(scenarios, runsByScenario);
         }
     }
 
     /** Selects every N-th seed, which balances the work across shards. */
-    private List<Long> selectShard(List<Long> all) {
+    private List<Long> selectShard(List<Long> allSeeds) {
         Matcher matcher = SHARD.matcher(shard);
         int index = matcher.matches() ? Integer.parseInt(matcher.group(1)) : 0;
         int shardCount = matcher.matches() ? Integer.parseInt(matcher.group(2)) : 0;
@@ -109,8 +109,8 @@ public final class SweepCommand implements Callable<Integer> {
             throw new UsageException("invalid --shard '" + shard + "': expected I/N with I from 1 to N, such as 1/4");
         }
         List<Long> shardSeeds = new ArrayList<>();
-        for (int i = index - 1; i < all.size(); i += shardCount) {
-            shardSeeds.add(all.get(i));
+        for (int i = index - 1; i < allSeeds.size(); i += shardCount) {
+            shardSeeds.add(allSeeds.get(i));
         }
         return shardSeeds;
     }
@@ -154,12 +154,12 @@ public final class SweepCommand implements Callable<Integer> {
         }
     }
 
-    private int printResults(List<Scenario> scenarios, List<List<Callable<RunExecutor.CompletedRun>>> all)
+    private int printResults(List<Scenario> scenarios, List<List<Callable<RunExecutor.CompletedRun>>> runsByScenario)
             throws Exception {
         int status = ExitCodes.OK;
-        for (int i = 0; i < all.size(); i++) {
+        for (int i = 0; i < runsByScenario.size(); i++) {
             Scenario scenario = scenarios.get(i);
-            List<Callable<RunExecutor.CompletedRun>> runs = all.get(i);
+            List<Callable<RunExecutor.CompletedRun>> runs = runsByScenario.get(i);
             status = Math.max(status, RunExecutor.statusOf(() -> printResults(scenario, runs), console));
         }
         return status;
@@ -177,15 +177,15 @@ public final class SweepCommand implements Callable<Integer> {
     }
 
     /** Prints the summary table, followed by the failures. */
-    private int printTable(List<Scenario> scenarios, List<List<Callable<RunExecutor.CompletedRun>>> all)
+    private int printTable(List<Scenario> scenarios, List<List<Callable<RunExecutor.CompletedRun>>> runsByScenario)
             throws Exception {
         SweepTable table = new SweepTable(scenarios);
         console.out().accept(table.header());
         StringBuilder failures = new StringBuilder();
         int status = ExitCodes.OK;
-        for (int i = 0; i < all.size(); i++) {
+        for (int i = 0; i < runsByScenario.size(); i++) {
             Scenario scenario = scenarios.get(i);
-            List<Callable<RunExecutor.CompletedRun>> runs = all.get(i);
+            List<Callable<RunExecutor.CompletedRun>> runs = runsByScenario.get(i);
             status = Math.max(status, RunExecutor.statusOf(() -> printRow(table, scenario, runs, failures), console));
         }
         console.out().accept(failures.isEmpty() ? "" : "\n" + failures);

@@ -51,16 +51,16 @@ public final class GithubReport {
                     .map(String::valueOf)
                     .collect(Collectors.joining(", "));
             int more = otherSeeds.size() - MAX_LISTED_SEEDS;
-            String also =
+            String otherSeedsLine =
                     otherSeeds.isEmpty() ? "" : "\nalso: seeds " + seeds + (more > 0 ? " and " + more + " more" : "");
-            return Ascii.truncate(first.text(), MAX_MESSAGE_LENGTH - also.length(), "…") + also;
+            return Ascii.truncate(first.text(), MAX_MESSAGE_LENGTH - otherSeedsLine.length(), "…") + otherSeedsLine;
         }
     }
 
     private final String flags;
     private final Consumer<String> out;
     private final String workspace;
-    private final String summary;
+    private final String summaryFile;
     private final List<RunFindings> runs = new ArrayList<>();
     private final List<Finding> scenarioFindings = new ArrayList<>();
 
@@ -78,7 +78,7 @@ public final class GithubReport {
         this.flags = flags;
         this.out = out;
         this.workspace = console.getenv("GITHUB_WORKSPACE");
-        this.summary = console.getenv("GITHUB_STEP_SUMMARY");
+        this.summaryFile = console.getenv("GITHUB_STEP_SUMMARY");
         append(""); // fail before the runs if the summary is not writable
     }
 
@@ -111,7 +111,7 @@ public final class GithubReport {
     public void write() {
         List<Problem> problems = problems();
         problems.stream().limit(MAX_ANNOTATIONS).forEach(problem -> out.accept(annotation(problem)));
-        if (!summary.isEmpty() && !(runs.isEmpty() && problems.isEmpty())) {
+        if (!summaryFile.isEmpty() && !(runs.isEmpty() && problems.isEmpty())) {
             append(new GithubSummary(summarySize()).render(problems, runs));
         }
     }
@@ -179,24 +179,25 @@ public final class GithubReport {
     /** Returns the current size of the summary file, which counts toward the size limit. */
     private long summarySize() {
         try {
-            return Files.size(Path.of(summary));
+            return Files.size(Path.of(summaryFile));
         } catch (IOException e) {
             throw writeError(e);
         }
     }
 
     private void append(String text) {
-        if (summary.isEmpty()) {
+        if (summaryFile.isEmpty()) {
             return;
         }
         try {
-            Files.writeString(Path.of(summary), text, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+            Files.writeString(Path.of(summaryFile), text, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         } catch (IOException | InvalidPathException e) {
             throw writeError(e);
         }
     }
 
     private UsageException writeError(Exception e) {
-        return new UsageException("GITHUB_STEP_SUMMARY " + summary + ": cannot be written: " + IoErrors.describe(e));
+        return new UsageException(
+                "GITHUB_STEP_SUMMARY " + summaryFile + ": cannot be written: " + IoErrors.describe(e));
     }
 }

@@ -62,7 +62,7 @@ public record CliConsole(
     }
 
     /** Returns whether output may use ANSI colors. */
-    public boolean hasColour() {
+    public boolean hasColor() {
         return terminal.contains("o") && !environment.containsKey("NO_COLOR");
     }
 

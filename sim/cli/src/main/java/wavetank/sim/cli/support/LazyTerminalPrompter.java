@@ -10,12 +10,12 @@ import wavetank.sim.shell.TerminalPrompter;
 
 /** A terminal prompter that opens the terminal only for the first prompt, because opening it is slow. */
 public final class LazyTerminalPrompter implements Prompter, AutoCloseable {
-    private final boolean colour;
+    private final boolean color;
     private PromptTheme theme = PromptTheme.MODERN;
     private @Nullable Terminal terminal;
 
-    public LazyTerminalPrompter(boolean colour) {
-        this.colour = colour;
+    public LazyTerminalPrompter(boolean color) {
+        this.color = color;
     }
 
     @Override
@@ -62,7 +62,7 @@ public final class LazyTerminalPrompter implements Prompter, AutoCloseable {
             }
             terminal = open;
         }
-        TerminalPrompter prompter = new TerminalPrompter(open, colour);
+        TerminalPrompter prompter = new TerminalPrompter(open, color);
         prompter.setTheme(theme);
         return prompter;
     }

@@ -29,7 +29,7 @@ final class ConfigOptionTest {
     Path directory;
 
     @BeforeEach
-    void write() throws IOException {
+    void setUp() throws IOException {
         Files.writeString(directory.resolve("nats.conf"), CONF);
         Files.writeString(
                 directory.resolve("shop.yaml"),

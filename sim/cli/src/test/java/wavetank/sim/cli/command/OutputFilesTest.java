@@ -40,7 +40,7 @@ final class OutputFilesTest {
     private String scenario = "";
 
     @BeforeEach
-    void write() throws IOException {
+    void setUp() throws IOException {
         scenario = Files.writeString(directory.resolve("kill.yaml"), KILL).toString();
     }
 
@@ -194,9 +194,9 @@ final class OutputFilesTest {
 
     @Test
     void aSweepKeepsRunsThatDoNotPass() throws IOException {
-        String sometimes =
+        String seedDependent =
                 KILL.replace("leader changed: 1", "leader is n1").replace("kill: leader of ORDERS", "kill: n2");
-        Files.writeString(Path.of(scenario), sometimes);
+        Files.writeString(Path.of(scenario), seedDependent);
         String lines = CliResult.run("sweep", scenario, "--seeds", "1..6", "--out", pathOf("kept"))
                 .out();
         List<String> failed = lines.lines()

@@ -49,7 +49,7 @@ final class GithubReportTest {
     private final SortedMap<String, String> variables = new TreeMap<>();
 
     @BeforeEach
-    void write() throws IOException {
+    void setUp() throws IOException {
         Files.writeString(directory.resolve("kill.yaml"), KILL);
         variables.put("GITHUB_WORKSPACE", directory.toString());
         variables.put("GITHUB_STEP_SUMMARY", summary().toString());
@@ -59,9 +59,9 @@ final class GithubReportTest {
         return directory.resolve("summary.md");
     }
 
-    private CliResult run(String file, String... more) {
-        String[] words = new String[more.length + 4];
-        System.arraycopy(more, 0, words, 4, more.length);
+    private CliResult run(String file, String... extraArgs) {
+        String[] words = new String[extraArgs.length + 4];
+        System.arraycopy(extraArgs, 0, words, 4, extraArgs.length);
         words[0] = "run";
         words[1] = directory.resolve(file).toString();
         words[2] = "--report";

@@ -42,7 +42,7 @@ final class ConfParser {
 
     private static final Pattern HEX = Pattern.compile("[0-9a-fA-F]{2}");
 
-    private final ConfScanner cursor;
+    private final ConfScanner scanner;
     private final ConfEnvironment environment;
 
     /** The chain of included files, ending with the current one. */
@@ -56,7 +56,7 @@ final class ConfParser {
 
     private ConfParser(
             String file, String text, ConfEnvironment environment, List<String> includeChain, List<String> resolving) {
-        this.cursor = new ConfScanner(file, text);
+        this.scanner = new ConfScanner(file, text);
         this.environment = environment;
         this.includeChain = includeChain;
         this.resolving = resolving;
@@ -88,12 +88,12 @@ final class ConfParser {
     }
 
     private Block parse() {
-        ConfLocation start = cursor.location();
+        ConfLocation start = scanner.location();
         Map<String, Field> fields = new LinkedHashMap<>();
         scopes.push(fields);
         skipSpaceAndComments();
-        while (!cursor.isAtEnd()) {
-            if (cursor.consume('{')) {
+        while (!scanner.isAtEnd()) {
+            if (scanner.consume('{')) {
                 parseBracedDocument();
             } else {
                 parseField(false);
@@ -110,8 +110,8 @@ final class ConfParser {
      */
     private void parseBracedDocument() {
         skipSpaceAndComments();
-        while (!cursor.isAtEnd() && !cursor.consume('}')) {
-            if (cursor.consume('{')) {
+        while (!scanner.isAtEnd() && !scanner.consume('}')) {
+            if (scanner.consume('{')) {
                 nested(() -> {
                     parseBracedDocument();
                     return "";
@@ -119,7 +119,7 @@ final class ConfParser {
             } else {
                 parseField(false);
                 skipBlanks();
-                if (!atSeparator() && cursor.peek() != '}') {
+                if (!atSeparator() && scanner.peek() != '}') {
                     throw unexpected("a newline, ',' or '}'");
                 }
             }
@@ -130,57 +130,57 @@ final class ConfParser {
     // Whitespace, comments and separators
 
     private void skipSpaceAndComments() {
-        while (ConfScanner.isSpace(cursor.peek()) || skipComment()) {
-            if (ConfScanner.isSpace(cursor.peek())) {
-                cursor.next();
+        while (ConfScanner.isSpace(scanner.peek()) || skipComment()) {
+            if (ConfScanner.isSpace(scanner.peek())) {
+                scanner.next();
             }
         }
     }
 
     /** Skips an optional comma or semicolon and the whitespace after it. */
     private void skipSeparator() {
-        if (!skipComment() && !cursor.consume(',')) {
-            cursor.consume(';');
+        if (!skipComment() && !scanner.consume(',')) {
+            scanner.consume(';');
         }
         skipSpaceAndComments();
     }
 
     private void skipBlanks() {
-        while (ConfScanner.isBlank(cursor.peek())) {
-            cursor.next();
+        while (ConfScanner.isBlank(scanner.peek())) {
+            scanner.next();
         }
     }
 
     private boolean skipComment() {
-        boolean isComment = cursor.peek() == '#' || (cursor.peek() == '/' && cursor.peekSecond() == '/');
+        boolean isComment = scanner.peek() == '#' || (scanner.peek() == '/' && scanner.peekSecond() == '/');
         if (isComment) {
-            cursor.consume(REST_OF_LINE);
+            scanner.consume(REST_OF_LINE);
         }
         return isComment;
     }
 
     /** Returns whether the next character can end a value. */
     private boolean atSeparator() {
-        int c = cursor.peek();
-        boolean comment = c == '#' || (c == '/' && cursor.peekSecond() == '/');
+        int c = scanner.peek();
+        boolean comment = c == '#' || (c == '/' && scanner.peekSecond() == '/');
         return comment || ConfScanner.isLineEnd(c) || c == ',' || c == ';';
     }
 
     /** Consumes the terminator of a top-level value. A stray closing brace is tolerated there. */
     private void expectEndOfValue() {
         skipBlanks();
-        if (!atSeparator() && !cursor.isAtEnd() && cursor.peek() != '}') {
+        if (!atSeparator() && !scanner.isAtEnd() && scanner.peek() != '}') {
             throw unexpected("a newline");
         }
-        if (cursor.peek() == ',' || cursor.peek() == ';' || cursor.peek() == '}') {
-            cursor.next();
+        if (scanner.peek() == ',' || scanner.peek() == ';' || scanner.peek() == '}') {
+            scanner.next();
         }
     }
 
     private ScenarioException unexpected(String expected) {
-        int c = cursor.peek();
-        String found = cursor.isAtEnd() ? "the end of the file" : "'" + Character.toString(c) + "'";
-        return cursor.location()
+        int c = scanner.peek();
+        String found = scanner.isAtEnd() ? "the end of the file" : "'" + Character.toString(c) + "'";
+        return scanner.location()
                 .error("expected " + expected + ", but found " + found + " (quote strings that contain spaces)");
     }
 
@@ -188,32 +188,32 @@ final class ConfParser {
 
     /** Parses a key-value pair or an {@code include} into the current scope. */
     private void parseField(boolean inBlock) {
-        ConfLocation location = cursor.location();
-        if (ConfScanner.isKeySeparator(cursor.peek())) {
-            throw location.error("expected a key before '" + Character.toString(cursor.peek()) + "'");
+        ConfLocation location = scanner.location();
+        if (ConfScanner.isKeySeparator(scanner.peek())) {
+            throw location.error("expected a key before '" + Character.toString(scanner.peek()) + "'");
         }
-        boolean quoted = cursor.peek() == '"' || cursor.peek() == '\'';
+        boolean quoted = scanner.peek() == '"' || scanner.peek() == '\'';
         String name = quoted ? parseRawString() : parseUnquotedKey();
-        if (!quoted && name.toLowerCase(Locale.ROOT).equals("include") && ConfScanner.isSpace(cursor.peek())) {
+        if (!quoted && name.toLowerCase(Locale.ROOT).equals("include") && ConfScanner.isSpace(scanner.peek())) {
             parseInclude();
             return;
         }
-        while (ConfScanner.isSpace(cursor.peek())) {
-            cursor.next();
+        while (ConfScanner.isSpace(scanner.peek())) {
+            scanner.next();
         }
-        if (name.equals("}") && cursor.isAtEnd()) {
+        if (name.equals("}") && scanner.isAtEnd()) {
             return;
         }
-        boolean separated = ConfScanner.isKeySeparator(cursor.peek());
+        boolean separated = ConfScanner.isKeySeparator(scanner.peek());
         if (separated) {
-            cursor.next();
+            scanner.next();
         }
-        while (separated && inBlock && ConfScanner.isSpace(cursor.peek())) {
-            cursor.next();
+        while (separated && inBlock && ConfScanner.isSpace(scanner.peek())) {
+            scanner.next();
         }
         skipBlanks();
-        int c = cursor.peek();
-        if (cursor.isAtEnd() || ConfScanner.isLineEnd(c) || (inBlock && (c == ',' || c == '}'))) {
+        int c = scanner.peek();
+        if (scanner.isAtEnd() || ConfScanner.isLineEnd(c) || (inBlock && (c == ',' || c == '}'))) {
             String hint = name.contains("{") ? " (add a space before '{')" : "";
             throw location.error("'" + name + "' has no value" + hint);
         }
@@ -227,18 +227,20 @@ final class ConfParser {
 
     private String parseUnquotedKey() {
         StringBuilder name = new StringBuilder();
-        while (!cursor.isAtEnd() && !ConfScanner.isSpace(cursor.peek()) && !ConfScanner.isKeySeparator(cursor.peek())) {
-            name.appendCodePoint(cursor.next());
+        while (!scanner.isAtEnd()
+                && !ConfScanner.isSpace(scanner.peek())
+                && !ConfScanner.isKeySeparator(scanner.peek())) {
+            name.appendCodePoint(scanner.next());
         }
         return name.toString();
     }
 
     /** Parses a single- or double-quoted string without processing escapes. */
     private String parseRawString() {
-        ConfLocation start = cursor.location();
-        int quote = cursor.next();
-        String text = cursor.consume(quote == '"' ? TO_DOUBLE_QUOTE : TO_QUOTE);
-        if (!cursor.consume(quote)) {
+        ConfLocation start = scanner.location();
+        int quote = scanner.next();
+        String text = scanner.consume(quote == '"' ? TO_DOUBLE_QUOTE : TO_QUOTE);
+        if (!scanner.consume(quote)) {
             throw start.error("unterminated string: expected a closing " + Character.toString(quote));
         }
         return text;
@@ -246,26 +248,26 @@ final class ConfParser {
 
     private void parseInclude() {
         skipBlanks();
-        ConfLocation location = cursor.location();
-        int c = cursor.peek();
+        ConfLocation location = scanner.location();
+        int c = scanner.peek();
         boolean quoted = c == '"' || c == '\'';
-        boolean hasFileName = !cursor.isAtEnd() && !ConfScanner.isLineEnd(c) && "[{(-\\".indexOf(c) < 0 && !isDigit(c);
+        boolean hasFileName = !scanner.isAtEnd() && !ConfScanner.isLineEnd(c) && "[{(-\\".indexOf(c) < 0 && !isDigit(c);
         if (!hasFileName) {
             throw location.error("expected a file name after 'include', such as ./accounts.conf"
                     + " (quote it if it starts with a digit)");
         }
         String path = quoted ? parseRawString() : parseUnquotedPath();
         Block included =
-                parseFile(ConfEnvironment.resolveSibling(cursor.file(), path), environment, location, includeChain);
+                parseFile(ConfEnvironment.resolveSibling(scanner.file(), path), environment, location, includeChain);
         included.fields().forEach(currentScope()::put);
     }
 
     private String parseUnquotedPath() {
         StringBuilder path = new StringBuilder();
-        while (!endsUnquoted(cursor.peek()) || cursor.peek() == ',' || cursor.peek() == ']') {
-            path.appendCodePoint(cursor.next());
+        while (!endsUnquoted(scanner.peek()) || scanner.peek() == ',' || scanner.peek() == ']') {
+            path.appendCodePoint(scanner.next());
         }
-        cursor.consume('\'');
+        scanner.consume('\'');
         return path.toString();
     }
 
@@ -273,8 +275,8 @@ final class ConfParser {
 
     private ConfValue parseValue() {
         skipBlanks();
-        ConfLocation location = cursor.location();
-        int c = cursor.peek();
+        ConfLocation location = scanner.location();
+        int c = scanner.peek();
         if (c == '[') {
             return nested(() -> parseList(location));
         } else if (c == '{') {
@@ -286,40 +288,40 @@ final class ConfParser {
         } else if (c == '(') {
             return parseHeredoc(location);
         } else if (c == '-' || isDigit(c)) {
-            return NumericLiteralParser.parse(cursor, location, this::parseUnquotedString);
+            return NumericLiteralParser.parse(scanner, location, this::parseUnquotedString);
         } else if (c == '.') {
             throw location.error("a value cannot start with '.': write 0.5, or quote the string");
         }
         return parseUnquotedValue(location);
     }
 
-    private interface Reader<T> {
+    private interface ParseStep<T> {
         T parse();
     }
 
-    private <T> T nested(Reader<T> reader) {
+    private <T> T nested(ParseStep<T> step) {
         if (++depth > MAX_DEPTH) {
-            throw cursor.location().error("nested more than " + MAX_DEPTH + " levels deep");
+            throw scanner.location().error("nested more than " + MAX_DEPTH + " levels deep");
         }
-        T result = reader.parse();
+        T result = step.parse();
         depth--;
         return result;
     }
 
     private ConfValue parseList(ConfLocation location) {
-        cursor.next();
+        scanner.next();
         List<ConfValue> values = new ArrayList<>();
         skipSpaceAndComments();
-        while (!cursor.consume(']')) {
-            if (cursor.peek() == ',') {
-                throw cursor.location().error("expected a value before ',' (a newline also separates items)");
+        while (!scanner.consume(']')) {
+            if (scanner.peek() == ',') {
+                throw scanner.location().error("expected a value before ',' (a newline also separates items)");
             }
             values.add(parseValue());
             skipBlanks();
-            if (cursor.isAtEnd()) {
+            if (scanner.isAtEnd()) {
                 throw location.error("unterminated list: expected a closing ]");
             }
-            if ((!atSeparator() || cursor.peek() == ';') && cursor.peek() != ']') {
+            if ((!atSeparator() || scanner.peek() == ';') && scanner.peek() != ']') {
                 throw unexpected("',' or ']'");
             }
             skipSeparator();
@@ -328,22 +330,22 @@ final class ConfParser {
     }
 
     private ConfValue parseBlock(ConfLocation location) {
-        cursor.next();
+        scanner.next();
         Map<String, Field> fields = new LinkedHashMap<>();
         scopes.push(fields);
         skipSpaceAndComments();
-        while (!cursor.consume('}')) {
-            if (cursor.peek() == ']') {
-                throw cursor.location().error("unexpected ']' outside a list");
+        while (!scanner.consume('}')) {
+            if (scanner.peek() == ']') {
+                throw scanner.location().error("unexpected ']' outside a list");
             }
-            if (!cursor.isAtEnd()) {
+            if (!scanner.isAtEnd()) {
                 parseField(true);
                 skipBlanks();
             }
-            if (cursor.isAtEnd()) {
+            if (scanner.isAtEnd()) {
                 throw location.error("unterminated block: expected a closing }");
             }
-            if (!atSeparator() && cursor.peek() != '}') {
+            if (!atSeparator() && scanner.peek() != '}') {
                 throw unexpected("a newline, ',' or '}'");
             }
             skipSeparator();
@@ -353,22 +355,22 @@ final class ConfParser {
     }
 
     private ConfValue parseHeredoc(ConfLocation location) {
-        String text = cursor.consume(HEREDOC);
+        String text = scanner.consume(HEREDOC);
         if (text.isEmpty()) {
             throw location.error("unterminated block string: expected ')' on a line of its own");
         }
-        cursor.next();
+        scanner.next();
         return new ConfValue.StringValue(location, text.substring(1));
     }
 
     // Strings
 
     private String parseEscapedString() {
-        ConfLocation start = cursor.location();
-        cursor.next();
+        ConfLocation start = scanner.location();
+        scanner.next();
         StringBuilder text = new StringBuilder();
-        while (!cursor.consume('"')) {
-            if (cursor.isAtEnd()) {
+        while (!scanner.consume('"')) {
+            if (scanner.isAtEnd()) {
                 throw start.error("unterminated string: expected a closing \"");
             }
             appendChar(text);
@@ -378,20 +380,20 @@ final class ConfParser {
 
     /** Appends the next character, decoding an escape sequence if there is one. */
     private void appendChar(StringBuilder text) {
-        ConfLocation location = cursor.location();
-        int c = cursor.next();
+        ConfLocation location = scanner.location();
+        int c = scanner.next();
         if (c != '\\') {
             text.appendCodePoint(c);
             return;
         }
-        switch (cursor.next()) {
+        switch (scanner.next()) {
             case 't' -> text.append('\t');
             case 'n' -> text.append('\n');
             case 'r' -> text.append('\r');
             case '"' -> text.append('"');
             case '\\' -> text.append('\\');
             case 'x' -> {
-                String hex = cursor.consume(HEX);
+                String hex = scanner.consume(HEX);
                 if (hex.isEmpty()) {
                     throw location.error("expected two hexadecimal digits after \\x");
                 }
@@ -417,21 +419,21 @@ final class ConfParser {
     /** Parses the rest of an unquoted string. A single quote also ends it. */
     private String parseUnquotedString() {
         StringBuilder text = new StringBuilder();
-        while (!endsUnquoted(cursor.peek())) {
+        while (!endsUnquoted(scanner.peek())) {
             appendChar(text);
         }
-        cursor.consume('\'');
+        scanner.consume('\'');
         return text.toString();
     }
 
     private ConfValue parseUnquotedValue(ConfLocation location) {
         StringBuilder text = new StringBuilder();
         boolean escaped = false;
-        while (!endsUnquoted(cursor.peek())) {
-            escaped |= cursor.peek() == '\\';
+        while (!endsUnquoted(scanner.peek())) {
+            escaped |= scanner.peek() == '\\';
             appendChar(text);
         }
-        boolean plain = !cursor.consume('\'') && !escaped;
+        boolean plain = !scanner.consume('\'') && !escaped;
         String word = text.toString();
         if (plain && word.startsWith("$")) {
             return resolveVariable(word.substring(1), location);

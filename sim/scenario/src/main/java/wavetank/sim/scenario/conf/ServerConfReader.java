@@ -1,9 +1,9 @@
 package wavetank.sim.scenario.conf;
 
-import java.util.Map;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -135,9 +135,11 @@ final class ServerConfReader {
         return gateways;
     }
 
-    private static OptionalInt port(SectionValues top, String address, String number) {
-        int port =
-                top.find(number).or(() -> top.find(address)).map(ConfType::port).orElse(-1);
+    private static OptionalInt port(SectionValues top, String addressKey, String portKey) {
+        int port = top.find(portKey)
+                .or(() -> top.find(addressKey))
+                .map(ConfType::port)
+                .orElse(-1);
         return port > 0 && port <= 65_535 ? OptionalInt.of(port) : OptionalInt.empty();
     }
 

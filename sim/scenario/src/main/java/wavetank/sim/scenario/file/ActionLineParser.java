@@ -1,7 +1,5 @@
 package wavetank.sim.scenario.file;
 
-import wavetank.sim.scenario.SourceLocation;
-import wavetank.sim.scenario.Action;
 import com.google.common.collect.ImmutableMap;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -10,8 +8,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import wavetank.sim.scenario.Action;
 import wavetank.sim.scenario.Scenario;
 import wavetank.sim.scenario.ScenarioException;
+import wavetank.sim.scenario.SourceLocation;
 import wavetank.sim.scenario.TimelineEntry;
 import wavetank.sim.scenario.phrase.NameParser;
 import wavetank.sim.scenario.phrase.SelectorParser;
@@ -47,7 +47,7 @@ public final class ActionLineParser {
     }
 
     /** A parsed entry and its equivalent YAML node. */
-    public record ParsedEntry(TimelineEntry parseEntry, YamlNode node) {}
+    public record ParsedEntry(TimelineEntry entry, YamlNode node) {}
 
     private static final Pattern OPTION = Pattern.compile("\\s--([a-z][a-z-]*)(?:\\s+|$)");
     private static final Pattern WITHIN = Pattern.compile("\\s+within\\s+(\\S+)\\s*$");
@@ -277,15 +277,15 @@ public final class ActionLineParser {
             return parsePartition(List.of(parseServers(from, to), others), from, to, actionKeys);
         }
         if (!blank) {
-            String main = verb.equals("slow")
+            String mainKey = verb.equals("slow")
                             && ARROW.matcher(text.substring(from, to)).find()
                     ? "link"
                     : mainKey(verb);
-            YamlNode target = parseValue(verb, main, from, to);
-            if (actionKeys.isEmpty() && !main.equals("link")) {
+            YamlNode target = parseValue(verb, mainKey, from, to);
+            if (actionKeys.isEmpty() && !mainKey.equals("link")) {
                 return target;
             }
-            fields.put(main, target);
+            fields.put(mainKey, target);
         }
         fields.putAll(actionKeys);
         return line.map(fields);

@@ -44,7 +44,7 @@ final class CommonParsers {
     private static final Pattern SUBJECT = Pattern.compile("(?!\\.)[^\\s]*[^\\s.]");
     static final NodeParser<String> SUBJECT_PATTERN = NodeParsers.parsed(CommonParsers::parseSubject, "orders.>");
     /** A limit, where -1 means unlimited. */
-    static final NodeParser<Integer> MAX_INT = NodeParsers.intRange(-1, Integer.MAX_VALUE);
+    static final NodeParser<Integer> INT_LIMIT = NodeParsers.intRange(-1, Integer.MAX_VALUE);
 
     static final NodeParser<LatencySpec> LATENCY = NodeParsers.of(
             CommonParsers::latency,
@@ -85,7 +85,7 @@ final class CommonParsers {
                             "workloads done")));
 
     static final NodeParser<TextTemplate> TEMPLATE = NodeParsers.of(
-            value -> template(value, value.parse(templateParser(value)::parse)),
+            value -> checkReferences(value, value.parse(templateParser(value)::parse)),
             new NodeSchema.Text(List.of(), List.of()));
 
     static final NodeParser<List<TextTemplate>> ARGUMENTS = NodeParsers.of(
@@ -175,19 +175,19 @@ final class CommonParsers {
         return condition;
     }
 
-    private static TextTemplate template(YamlNode value, TextTemplate template) {
+    private static TextTemplate checkReferences(YamlNode value, TextTemplate template) {
         ReferenceChecker.forNode(value).checkTemplate(template);
         return template;
     }
 
     private static List<TextTemplate> checkAllReferences(YamlNode value, List<TextTemplate> words) {
-        words.forEach(word -> template(value, word));
+        words.forEach(word -> checkReferences(value, word));
         return words;
     }
 
     private static NatsCommandLine command(YamlNode value) {
         NatsCommandLine command = value.parse(templateParser(value)::parseCommand);
-        template(value, command.line());
+        checkReferences(value, command.line());
         return command;
     }
 

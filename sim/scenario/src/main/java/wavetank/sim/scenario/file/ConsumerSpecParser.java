@@ -44,9 +44,9 @@ final class ConsumerSpecParser {
             NodeParsers.oneOrMore(CommonParsers.POSITIVE_DURATION),
             "Successive redelivery delays, used instead of 'ack wait'.");
     private static final Key<Integer> MAX_DELIVER =
-            Key.optional("max deliver", CommonParsers.MAX_INT, "Maximum number of deliveries per message.");
+            Key.optional("max deliver", CommonParsers.INT_LIMIT, "Maximum number of deliveries per message.");
     private static final Key<Integer> MAX_ACK_PENDING = Key.optional(
-            "max ack pending", CommonParsers.MAX_INT, "Maximum number of unacknowledged messages. Default: 1000.");
+            "max ack pending", CommonParsers.INT_LIMIT, "Maximum number of unacknowledged messages. Default: 1000.");
     private static final Key<Long> UNPROCESSED = Key.optional(
             "unprocessed",
             NodeParsers.longRange(0, Long.MAX_VALUE),

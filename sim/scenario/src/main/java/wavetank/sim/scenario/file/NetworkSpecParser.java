@@ -101,10 +101,10 @@ final class NetworkSpecParser {
             rejectOnTcp("clients", REORDER, rule.reorder(), f.nodeOf(CLIENT), NEVER_DATAGRAM);
         });
         List<PairRule> pairs = new ArrayList<>();
-        for (ParsedFields.PatternField other : f.patternFields()) {
-            LinkRule rule = (LinkRule) other.parse();
-            checkTransport(other.key().keyText().replaceAll("\\s+", ""), transport, rule, other.nodeOf());
-            pairs.addAll(pairs(other.key(), rule));
+        for (ParsedFields.PatternField field : f.patternFields()) {
+            LinkRule rule = (LinkRule) field.value();
+            checkTransport(field.key().keyText().replaceAll("\\s+", ""), transport, rule, field.node());
+            pairs.addAll(pairs(field.key(), rule));
         }
         return new NetworkSpec(
                 transport,

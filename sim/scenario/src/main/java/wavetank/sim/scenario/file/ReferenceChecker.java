@@ -48,8 +48,8 @@ final class ReferenceChecker {
             union.members().forEach(this::checkSelector);
         } else if (selector instanceof ServerSelector.AnyOf any) {
             any.members().forEach(this::checkSelector);
-        } else if (selector instanceof ServerSelector.AllBut but) {
-            checkSelector(but.excluded());
+        } else if (selector instanceof ServerSelector.AllBut allBut) {
+            checkSelector(allBut.excluded());
         } else if (selector instanceof ServerSelector.LeaderOf leader) {
             checkGroup(leader.group());
         } else if (selector instanceof ServerSelector.OneFollowerOf follower) {
@@ -60,12 +60,12 @@ final class ReferenceChecker {
             checkGroup(replicas.group());
         } else if (selector instanceof ServerSelector.NonReplicasOf nonReplicas) {
             checkGroup(nonReplicas.group());
-        } else if (selector instanceof ServerSelector.InCluster forNode) {
-            checkReference(NameKind.CLUSTER, forNode.cluster());
+        } else if (selector instanceof ServerSelector.InCluster inCluster) {
+            checkReference(NameKind.CLUSTER, inCluster.cluster());
         } else if (selector instanceof ServerSelector.Tagged tagged) {
             checkTag(tagged.tag());
-        } else if (selector instanceof ServerSelector.Labeled named) {
-            checkLabel(named.name());
+        } else if (selector instanceof ServerSelector.Labeled labeled) {
+            checkLabel(labeled.name());
         } else if (selector instanceof ServerSelector.ThatServer) {
             checkThatServer();
         }
@@ -163,7 +163,7 @@ final class ReferenceChecker {
                 .or(() -> SelectorParser.exampleStartingWith(name))
                 .or(() -> SpellingSuggester.nearest(name, SelectorParser.keywords()));
         return suggestion
-                .map(f -> "unknown server '" + name + "' (did you mean '" + f + "'?)")
+                .map(candidate -> "unknown server '" + name + "' (did you mean '" + candidate + "'?)")
                 .orElse(unknown);
     }
 

@@ -59,14 +59,15 @@ public final class ScenarioReader {
         root.find(ScenarioSchema.ACCOUNTS.name())
                 .ifPresent(accounts -> context.setFirstAccount(firstAccountName(accounts)));
         context.clusterDefinition()
-                .ifPresent(f -> context.setFirstAccount(f.accounts().get(0).name()));
+                .ifPresent(definition ->
+                        context.setFirstAccount(definition.accounts().get(0).name()));
         root.find(ScenarioSchema.TIMELINE.name()).filter(YamlNode::isList).ifPresent(timeline -> timeline.list()
                 .forEach(ScenarioReader::registerEntry));
     }
 
     private static String firstAccountName(YamlNode accounts) {
-        List<YamlNode> all = accounts.isList() ? accounts.list() : List.of(accounts);
-        return all.stream()
+        List<YamlNode> accountNodes = accounts.isList() ? accounts.list() : List.of(accounts);
+        return accountNodes.stream()
                 .map(account -> account.find("name").orElse(account))
                 .filter(YamlNode::isScalar)
                 .map(YamlNode::text)

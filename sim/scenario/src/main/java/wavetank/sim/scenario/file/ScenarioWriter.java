@@ -46,17 +46,17 @@ public final class ScenarioWriter {
         sections.put("workload", formatWorkloads(scenario));
         StringBuilder text = new StringBuilder();
         sections.forEach((key, section) -> {
-            comments.above(key).forEach(sentence -> text.append(formatComment(sentence)));
+            comments.above(key).forEach(comment -> text.append(formatComment(comment)));
             text.append(section);
         });
         return text.toString();
     }
 
     /** Formats text as a word-wrapped YAML comment. */
-    public static String formatComment(String sentence) {
+    public static String formatComment(String comment) {
         StringBuilder text = new StringBuilder("#");
         int column = 1;
-        for (String word : sentence.split("\\s+", -1)) {
+        for (String word : comment.split("\\s+", -1)) {
             if (column + word.length() > WIDTH && column > 1) {
                 text.append("\n#  ");
                 column = 3;

@@ -72,9 +72,9 @@ public final class SchemaWriter {
             json.writeStringProperty("type", "array");
             json.writeName("items");
             writeObject(items.item());
-        } else if (schema instanceof NodeSchema.AnyOf either) {
+        } else if (schema instanceof NodeSchema.AnyOf anyOf) {
             json.writeArrayPropertyStart("anyOf");
-            either.alternatives().forEach(this::writeObject);
+            anyOf.alternatives().forEach(this::writeObject);
             json.writeEndArray();
         } else if (schema instanceof NodeSchema.Map map) {
             writeMap(map);

@@ -50,8 +50,8 @@ final class StreamSpecParser {
     /** Minimum storage overhead per message, in bytes. */
     private static final int MESSAGE_OVERHEAD = 30;
 
-    private static final NodeParser<Long> MAX_LONG = NodeParsers.longRange(-1, Long.MAX_VALUE);
-    private static final NodeParser<Long> MAX_SIZE =
+    private static final NodeParser<Long> LONG_LIMIT = NodeParsers.longRange(-1, Long.MAX_VALUE);
+    private static final NodeParser<Long> SIZE_LIMIT =
             NodeParsers.parsed(text -> text.equals("-1") ? -1 : SizeFormat.parse(text), "1GiB", "-1");
     private static final NodeParser<Long> NANOS = NodeParsers.map(CommonParsers.DURATION, CommonParsers::toNanos);
     private static final NodeParser<Integer> REPLICA_COUNT = NodeParsers.intRange(1, 5);
@@ -98,7 +98,7 @@ final class StreamSpecParser {
     private static final Key<Long> INACTIVE =
             Key.optional("inactive_threshold", NANOS, "Idle time after which a consumer is deleted.");
     private static final Key<Integer> MAX_ACK_PENDING =
-            Key.optional("max_ack_pending", CommonParsers.MAX_INT, "Maximum number of unacknowledged messages.");
+            Key.optional("max_ack_pending", CommonParsers.INT_LIMIT, "Maximum number of unacknowledged messages.");
     private static final NodeParser<ConsumerLimits> LIMITS = MapParser.of(
             f -> new ConsumerLimits(f.get(INACTIVE, 0L), f.get(MAX_ACK_PENDING, 0)), INACTIVE, MAX_ACK_PENDING);
 
@@ -137,18 +137,18 @@ final class StreamSpecParser {
                     CommonParsers.keywords("discard", Map.entry("old", Discard.OLD), Map.entry("new", Discard.NEW)),
                     "Whether a full stream discards old messages or rejects new ones. Default: old.",
                     (c, v) -> c.discard(v)),
-            setting("max_msgs", MAX_LONG, "Maximum number of messages.", (c, v) -> c.maxMsgs(v)),
-            setting("max_bytes", MAX_SIZE, "Maximum total size.", (c, v) -> c.maxBytes(v)),
+            setting("max_msgs", LONG_LIMIT, "Maximum number of messages.", (c, v) -> c.maxMsgs(v)),
+            setting("max_bytes", SIZE_LIMIT, "Maximum total size.", (c, v) -> c.maxBytes(v)),
             setting("max_age", NANOS, "Maximum message age.", (c, v) -> c.maxAgeNanos(v)),
             setting(
                     "max_msgs_per_subject",
-                    MAX_LONG,
+                    LONG_LIMIT,
                     "Maximum number of messages per subject.",
                     (c, v) -> c.maxMsgsPerSubject(v)),
             setting("max_msg_size", CommonParsers.MESSAGE_SIZE, "Maximum message size.", (c, v) -> c.maxMsgSize(v)),
             setting(
                     "max_consumers",
-                    CommonParsers.MAX_INT,
+                    CommonParsers.INT_LIMIT,
                     "Maximum number of consumers.",
                     (c, v) -> c.maxConsumers(v)),
             setting(

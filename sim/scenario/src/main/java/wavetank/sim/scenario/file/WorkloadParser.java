@@ -30,8 +30,7 @@ final class WorkloadParser {
     private record KindFields(ParsedFields fields, Function<WorkloadSpec.Common, WorkloadSpec> factory) {}
 
     /** A parsed workload whose name may still have to be generated. */
-    private record UnnamedWorkload(
-            Optional<String> validateName, String kind, Function<String, WorkloadSpec> factory) {}
+    private record UnnamedWorkload(Optional<String> name, String kind, Function<String, WorkloadSpec> factory) {}
 
     private static final Key<String> NAME = Key.optional(
             "name",
@@ -131,8 +130,7 @@ final class WorkloadParser {
         List<UnnamedWorkload> items = NodeParsers.list(WORKLOAD).parse(value);
         List<WorkloadSpec> workloads = new ArrayList<>();
         for (UnnamedWorkload unnamed : items) {
-            workloads.add(
-                    unnamed.factory().apply(unnamed.validateName().orElseGet(() -> generateName(unnamed, value))));
+            workloads.add(unnamed.factory().apply(unnamed.name().orElseGet(() -> generateName(unnamed, value))));
         }
         return workloads;
     }

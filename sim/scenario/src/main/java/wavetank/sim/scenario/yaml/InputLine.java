@@ -1,6 +1,5 @@
 package wavetank.sim.scenario.yaml;
 
-import wavetank.sim.scenario.ScenarioException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,6 +14,7 @@ import org.snakeyaml.engine.v2.nodes.NodeTuple;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
 import org.snakeyaml.engine.v2.nodes.SequenceNode;
 import org.snakeyaml.engine.v2.nodes.Tag;
+import wavetank.sim.scenario.ScenarioException;
 
 /**
  * A line of interactive input from which YAML nodes with source locations can be built. This lets the file parsers

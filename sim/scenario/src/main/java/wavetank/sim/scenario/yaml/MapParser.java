@@ -82,9 +82,10 @@ public final class MapParser<T> implements NodeParser<T> {
     private void parsePair(ParsedFields fields, YamlNode.Pair pair) {
         String name = pair.key().keyText();
         Key<?> key = keys.get(name);
-        PatternKeys dynamic = patternKeys;
-        boolean matchesPattern =
-                key == null && dynamic != null && dynamic.pattern.matcher(name).matches();
+        PatternKeys patterned = patternKeys;
+        boolean matchesPattern = key == null
+                && patterned != null
+                && patterned.pattern.matcher(name).matches();
         if (key == null && !matchesPattern) {
             throw unknownKeyError(pair);
         }
@@ -93,8 +94,8 @@ public final class MapParser<T> implements NodeParser<T> {
         }
         if (key != null) {
             fields.parse(key, pair.key().location(), pair.value());
-        } else if (dynamic != null) {
-            fields.addPatternField(pair.key(), pair.value(), dynamic.parser.parse(pair.value()));
+        } else if (patterned != null) {
+            fields.addPatternField(pair.key(), pair.value(), patterned.parser.parse(pair.value()));
         }
     }
 
@@ -129,7 +130,8 @@ public final class MapParser<T> implements NodeParser<T> {
     public NodeSchema schema() {
         NodeSchema map = new NodeSchema.Map(
                 List.copyOf(keys.values()),
-                Optional.ofNullable(patternKeys).map(f -> new NodeSchema.PatternKeys(f.pattern.pattern(), f.parser)));
+                Optional.ofNullable(patternKeys)
+                        .map(patterned -> new NodeSchema.PatternKeys(patterned.pattern.pattern(), patterned.parser)));
         return shorthandKey == null
                 ? map
                 : new NodeSchema.AnyOf(List.of(shorthandKey.parser().schema(), map));

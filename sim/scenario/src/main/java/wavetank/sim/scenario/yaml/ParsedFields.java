@@ -11,9 +11,9 @@ import wavetank.sim.scenario.SourceLocation;
 /** The parsed values of a YAML map, accessed by {@link Key}. */
 public final class ParsedFields {
     /** A pair whose key matched the map's key pattern instead of a fixed key. */
-    public record PatternField(YamlNode key, YamlNode nodeOf, Object parse) {}
+    public record PatternField(YamlNode key, YamlNode node, Object value) {}
 
-    private record Field(SourceLocation keyLocation, YamlNode nodeOf, Object parse) {}
+    private record Field(SourceLocation keyLocation, YamlNode node, Object value) {}
 
     private final YamlNode node;
     private final Map<String, Field> fields = new LinkedHashMap<>();
@@ -55,7 +55,7 @@ public final class ParsedFields {
      */
     @SuppressWarnings("unchecked")
     public <T> Optional<T> find(Key<T> key) {
-        return Optional.ofNullable(fields.get(key.name())).map(field -> (T) field.parse());
+        return Optional.ofNullable(fields.get(key.name())).map(field -> (T) field.value());
     }
 
     public <T> T get(Key<T> key, T defaultValue) {
@@ -70,7 +70,7 @@ public final class ParsedFields {
     /** Returns the node of the key's value, or the map node if the key is absent. */
     public YamlNode nodeOf(Key<?> key) {
         Field field = fields.get(key.name());
-        return field == null ? node : field.nodeOf();
+        return field == null ? node : field.node();
     }
 
     /** Returns the location of the key, or of the map if the key is absent. */

@@ -235,8 +235,8 @@ final class NetworkFaultTest {
     void healingServerUndoesEveryKindOfNetworkFault() {
         for (String fault : List.of("partition n1", "partition n2 n3", "isolate n1", "slow n1 -> n2 --latency 5s")) {
             ClusterFixture fixture = ClusterFixture.start(LOAD, 1);
-            fixture.run().execute(fixture.run().parseLine("test", 1, fault).parseEntry());
-            fixture.run().execute(fixture.run().parseLine("test", 2, "heal n1").parseEntry());
+            fixture.run().execute(fixture.run().parseLine("test", 1, fault).entry());
+            fixture.run().execute(fixture.run().parseLine("test", 2, "heal n1").entry());
             SimCluster cluster = fixture.run().cluster();
             SimServer n1 = fixture.server("n1");
             SimServer n2 = fixture.server("n2");
@@ -251,13 +251,13 @@ final class NetworkFaultTest {
      */
     private static boolean connectedAfter(String fault, long micros) {
         ClusterFixture fixture = ClusterFixture.start(LOAD, 1);
-        fixture.run().execute(fixture.run().parseLine("test", 1, fault).parseEntry());
+        fixture.run().execute(fixture.run().parseLine("test", 1, fault).entry());
         fixture.advance(micros);
         SimCluster cluster = fixture.run().cluster();
         SimServer n1 = fixture.server("n1");
         SimServer n2 = fixture.server("n2");
         boolean connected = cluster.isConnected(n1, n2);
-        fixture.run().execute(fixture.run().parseLine("test", 2, "heal all").parseEntry());
+        fixture.run().execute(fixture.run().parseLine("test", 2, "heal all").entry());
         fixture.advance(2 * SECOND);
         assertThat(cluster.isConnected(n1, n2)).isTrue();
         return connected;

@@ -24,7 +24,7 @@ class ActionLineParserTest {
     private static TimelineEntry parseLine(String line) {
         ActionLineParser.KnownAssets known =
                 new ActionLineParser.KnownAssets(List.of("ORDERS"), List.of("ORDERS > NEW"));
-        return ActionLineParser.parse("typed", 1, line, scenario(), known).parseEntry();
+        return ActionLineParser.parse("typed", 1, line, scenario(), known).entry();
     }
 
     private static TimelineEntry parseInFile(String entry) {

@@ -2,9 +2,9 @@ package wavetank.sim.scenario.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Optional;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -58,8 +58,8 @@ final class ExampleScenariosTest {
         assertThat(publish.publishers()).isEqualTo(3);
         assertThat(publish.rate().dueMicros(1)).isEqualTo(10_000);
         assertThat(scenario.timeline().get(0).action())
-                .contains(new Action.Kill(
-                        new ServerSelector.LeaderOf(new GroupRef.Stream("ORDERS")), Optional.empty()));
+                .contains(
+                        new Action.Kill(new ServerSelector.LeaderOf(new GroupRef.Stream("ORDERS")), Optional.empty()));
         assertThat(scenario.timeline().get(0).as()).contains("victim");
         assertThat(scenario.timeline().get(1).trigger()).isInstanceOf(Trigger.OnCondition.class);
         assertThat(scenario.timeline().get(1).action()).isEmpty();

@@ -92,8 +92,7 @@ final class PhraseParsersTest {
         assertThat(ConditionParser.parse("ORDERS has at least 10000 messages"))
                 .isEqualTo(new Condition.HasMessages("ORDERS", 10_000));
         assertThat(ConditionParser.parse("workloads done and ORDERS is current"))
-                .isEqualTo(new Condition.And(
-                        List.of(new Condition.WorkloadsDone(), new Condition.IsCurrent(ORDERS))));
+                .isEqualTo(new Condition.And(List.of(new Condition.WorkloadsDone(), new Condition.IsCurrent(ORDERS))));
     }
 
     @ParameterizedTest
