@@ -11,6 +11,7 @@ import wavetank.sim.natscli.format.CliStyle;
 import wavetank.sim.run.ScenarioRun;
 import wavetank.sim.run.output.RunOutput;
 import wavetank.sim.scenario.Scenario;
+import wavetank.sim.scenario.ScenarioBuilder;
 import wavetank.sim.scenario.file.TopologyWriter;
 import wavetank.sim.scenario.topology.ClusterDefinition;
 
