@@ -7,7 +7,8 @@
 Each line has four tab-separated fields: subject, headers ("A: b|C: d"), body and response. The response is overwritten.
 A line "pass<tab>ms" waits. A subject of the form "subject@id.flow.gap.sequence.operation" sends a message of a fast
 batch; its response is everything received between the previous message and 0.3 s after this one. Values that depend
-on timing are removed, as in StreamSettingsTest.
+on timing are removed, as in StreamSettingsTest. Three placeholders stand for a response: "fine" (consumer created),
+"nobody" (no responders) and "silence" (timeout).
 
 Requires nats-server 2.14.5 on the PATH, and nats-py.
 """
@@ -41,7 +42,7 @@ def without_timestamps(part):
     return json.loads(re.sub(r'"\d{4}-\d\d-\d\dT[\d:.]+Z"', '"T"', text))
 
 
-def normalized(response):
+def normalize(response):
     """Returns the response without the values that depend on leadership or timing."""
     kind = response.get("type", "")
     if "error" in response:
@@ -62,7 +63,7 @@ def normalized(response):
     return response
 
 
-class Flow:
+class FastBatchPublisher:
     """A client that publishes fast batches."""
 
     async def listen(self, client):
@@ -73,15 +74,15 @@ class Flow:
     async def publish(self, subject, fields, body):
         """Returns the messages received since the previous publish."""
         received = []
-        subject, mark = subject.split("@")
-        await self.client.publish(subject, body.encode(), reply=f"{self.inbox}.{mark}.$FI", headers=fields)
+        subject, batch_tokens = subject.split("@")
+        await self.client.publish(subject, body.encode(), reply=f"{self.inbox}.{batch_tokens}.$FI", headers=fields)
         await asyncio.sleep(0.3)
         while self.subscription.pending_msgs:
             received.append((await self.subscription.next_msg()).data.decode())
         return " ".join(received)
 
 
-async def send(client, flow, line):
+async def send(client, batches, line):
     parts = line.split("\t")
     if parts[0] == "pass":
         await asyncio.sleep(int(parts[1]) / 1000)
@@ -89,21 +90,21 @@ async def send(client, flow, line):
     subject, headers, body = parts[:3]
     fields = dict(field.split(": ", 1) for field in headers.split("|") if field) or None
     if "@" in subject:
-        return "\t".join([subject, headers, body, await flow.publish(subject, fields, body)])
+        return "\t".join([subject, headers, body, await batches.publish(subject, fields, body)])
     try:
         reply = await client.request(subject, body.encode(), timeout=5, headers=fields)
     except nats.errors.NoRespondersError:
         return "\t".join([subject, headers, body, "nobody"])
     except nats.errors.TimeoutError:
         return "\t".join([subject, headers, body, "silence"])
-    told = normalized(json.loads(reply.data))
+    result = normalize(json.loads(reply.data))
     if ".STREAM.CREATE." in subject or ".STREAM.UPDATE." in subject:
         await asyncio.sleep(0.3)
-    text = told if told == "fine" else json.dumps(told, separators=(",", ":"), ensure_ascii=False)
+    text = result if result == "fine" else json.dumps(result, separators=(",", ":"), ensure_ascii=False)
     return "\t".join([subject, headers, body, text])
 
 
-def started(store, ports):
+def start_servers(store, ports):
     """Starts one real server per port. Several servers form a cluster."""
     routes = ", ".join(f'"nats://127.0.0.1:{port + 1000}"' for port in ports)
     for n, port in enumerate(ports, 1):
@@ -113,7 +114,7 @@ def started(store, ports):
         yield subprocess.Popen(["nats-server", "-c", config], stderr=subprocess.DEVNULL)
 
 
-async def connected():
+async def connect_when_ready():
     for _ in range(60):
         await asyncio.sleep(1)
         try:
@@ -122,18 +123,18 @@ async def connected():
             return client
         except Exception:  # the server is not ready
             continue
-    raise SystemExit("the servers do not get ready")
+    raise SystemExit("timed out waiting for the servers to become ready")
 
 
 async def capture(files, size):
     with tempfile.TemporaryDirectory() as store:
-        servers = list(started(store, PORTS[:size]))
+        servers = list(start_servers(store, PORTS[:size]))
         try:
-            client = await connected()
-            flow = Flow()
-            await flow.listen(client)
+            client = await connect_when_ready()
+            batches = FastBatchPublisher()
+            await batches.listen(client)
             for file in files:
-                recorded = [await send(client, flow, line) for line in Path(file).read_text().splitlines()]
+                recorded = [await send(client, batches, line) for line in Path(file).read_text().splitlines()]
                 Path(file).write_text("".join(line + "\n" for line in recorded))
             await client.close()
         finally:
@@ -145,5 +146,5 @@ async def capture(files, size):
 if __name__ == "__main__":
     if len(sys.argv) < 2:
         raise SystemExit(__doc__)
-    alone = sys.argv[1] == "alone"
-    asyncio.run(capture(sys.argv[2 if alone else 1 :], 1 if alone else 3))
+    standalone = sys.argv[1] == "alone"
+    asyncio.run(capture(sys.argv[2 if standalone else 1 :], 1 if standalone else 3))

@@ -17,10 +17,10 @@ from nats.js.api import ConsumerConfig, StreamConfig
 MESSAGES = 400
 KILL_AT = 100
 START_AT = 300
-PATIENCE = 20.0
+TIMEOUT_SECONDS = 20.0
 
 
-async def publish(js, order, leader):
+async def publish(js, control, leader):
     """Publishes all messages, retrying each with the same ID until it is acknowledged."""
     acks = []
     for number in range(MESSAGES):
@@ -64,7 +64,7 @@ async def main(servers):
     urls = [f"nats://{server}" for server in servers]
     options = {"max_reconnect_attempts": -1, "reconnect_time_wait": 0.1, "error_cb": log_error}
     app = await nats.connect(servers=urls, user="app", password="app", **options)
-    js = app.jetstream(timeout=PATIENCE)
+    js = app.jetstream(timeout=TIMEOUT_SECONDS)
     stream = await js.add_stream(StreamConfig(name="ORDERS", subjects=["orders.>"], num_replicas=3))
     await js.add_consumer("ORDERS", ConsumerConfig(durable_name="WORK", ack_policy="explicit", ack_wait=2))
 
@@ -78,17 +78,17 @@ async def main(servers):
     worker = await nats.connect(servers=first + others, dont_randomize=True, user="app", password="app", **options)
 
     async def control(line):
-        response = json.loads((await admin.request("$WAVETANK.CTL.DO", line.encode(), timeout=PATIENCE)).data)
+        response = json.loads((await admin.request("$WAVETANK.CTL.DO", line.encode(), timeout=TIMEOUT_SECONDS)).data)
         if "ok" not in response:
             raise SystemExit(f"FAIL {line}: {response}")
         print(response["ok"].strip())
 
-    acks, seen = await asyncio.wait_for(asyncio.gather(publish(js, order, leader), pull(worker.jetstream(timeout=PATIENCE))), PATIENCE)
+    acks, seen = await asyncio.wait_for(asyncio.gather(publish(js, control, leader), pull(worker.jetstream(timeout=TIMEOUT_SECONDS))), TIMEOUT_SECONDS)
     if acks != sorted(acks):
-        raise SystemExit("FAIL the stream's order is not that of the acknowledgments")
+        raise SystemExit("FAIL acknowledged sequences are not in publish order")
     lost = [number for number, seq in enumerate(acks) if seen.get(number) != seq]
     if lost:
-        raise SystemExit(f"FAIL acknowledged, but not there: {lost}")
+        raise SystemExit(f"FAIL acknowledged but not delivered: {lost}")
     info = await js.consumer_info("ORDERS", "WORK")
     print(f"{len(acks)} messages acknowledged, all received, {info.num_pending} pending")
     await app.close()

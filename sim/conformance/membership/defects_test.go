@@ -14,7 +14,7 @@ import (
 	"time"
 )
 
-const manualGroup = "GAP"
+const manualGroup = "DEFECT"
 
 // manualCandidacy is how long a losing candidate waits. All votes arrive before it counts the first.
 const manualCandidacy = 2 * time.Second
@@ -72,7 +72,7 @@ func (g *manualTransport) Unsubscribe(sub *subscription) {
 }
 
 // Publish queues a message. Votes are delivered immediately, because a candidate blocks on them. Heartbeats are
-// dropped, because background goroutines send some; manualNet.beat sends one explicitly.
+// dropped, because background goroutines send some; manualNet.heartbeat sends one explicitly.
 func (g *manualTransport) Publish(subject, reply string, msg []byte) {
 	m := manualMsg{g.node, subject, reply, slices.Clone(msg)}
 	switch {
@@ -88,7 +88,7 @@ func (g *manualTransport) Publish(subject, reply string, msg []byte) {
 	}
 }
 
-// isVote reports whether the subject is a vote subject.
+// isVote reports whether the subject carries vote responses.
 func (g *manualNet) isVote(subject string) bool {
 	return slices.ContainsFunc(g.nodes, func(n *raft) bool { return n.vreply == subject })
 }
@@ -101,7 +101,7 @@ func manualIsHeartbeat(msg []byte) bool {
 // newManualNet creates nodes A, B, C, ... on one server. The first `members` nodes form the group.
 func newManualNet(t *testing.T, nodes, members int) *manualNet {
 	t.Helper()
-	c := createJetStreamClusterExplicit(t, "GAPS", 3)
+	c := createJetStreamClusterExplicit(t, "DEFECTS", 3)
 	t.Cleanup(c.shutdown)
 	return newManualNetOn(t, c, nodes, members)
 }
@@ -134,8 +134,8 @@ func newManualNetOn(t *testing.T, c *cluster, nodes, members int) *manualNet {
 	return net
 }
 
-// only restricts delivery to messages between the given nodes.
-func (g *manualNet) only(nodes ...*raft) {
+// connectOnly restricts delivery to messages between the given nodes.
+func (g *manualNet) connectOnly(nodes ...*raft) {
 	g.linked = func(from, to *raft) bool { return slices.Contains(nodes, from) && slices.Contains(nodes, to) }
 }
 
@@ -147,14 +147,14 @@ func (g *manualNet) deliver(m manualMsg) {
 		if n == m.from || !g.linked(m.from, n) {
 			continue
 		}
-		if g.hand(m, n) {
-			g.act(n)
+		if g.dispatch(m, n) {
+			g.process(n)
 		}
 	}
 }
 
-// hand passes a message to a node if the node subscribes to its subject.
-func (g *manualNet) hand(m manualMsg, to *raft) bool {
+// dispatch passes a message to a node if the node subscribes to its subject.
+func (g *manualNet) dispatch(m manualMsg, to *raft) bool {
 	g.mu.Lock()
 	sub := to.t.(*manualTransport).subs[m.subject]
 	g.mu.Unlock()
@@ -164,8 +164,8 @@ func (g *manualNet) hand(m manualMsg, to *raft) bool {
 	return sub != nil
 }
 
-// act processes a node's queues as its goroutine would, and applies committed entries immediately.
-func (g *manualNet) act(n *raft) {
+// process processes a node's queues as its goroutine would, and applies committed entries immediately.
+func (g *manualNet) process(n *raft) {
 	if n.entry.len() > 0 {
 		n.processAppendEntries()
 	}
@@ -188,7 +188,7 @@ func (g *manualNet) run() {
 		g.deliver(m)
 	}
 	for _, n := range g.nodes {
-		g.act(n)
+		g.process(n)
 	}
 }
 
@@ -203,15 +203,15 @@ func (g *manualNet) next() (manualMsg, bool) {
 	return m, true
 }
 
-// lose drops all queued messages.
-func (g *manualNet) lose() {
+// dropQueued drops all queued messages.
+func (g *manualNet) dropQueued() {
 	g.mu.Lock()
 	g.queue = nil
 	g.mu.Unlock()
 }
 
-// beat sends a leader's heartbeat and delivers the queued messages.
-func (g *manualNet) beat(n *raft) {
+// heartbeat sends a leader's heartbeat and delivers the queued messages.
+func (g *manualNet) heartbeat(n *raft) {
 	n.Lock()
 	ae := n.buildAppendEntry(nil)
 	buf, err := ae.encode(nil)
@@ -242,17 +242,17 @@ func (g *manualNet) write(n *raft, data string) uint64 {
 // remove proposes a peer removal and lets the leader process it.
 func (g *manualNet) remove(n, peer *raft) error {
 	err := n.ProposeRemovePeer(peer.id)
-	g.takeProposals(n)
+	g.processProposals(n)
 	return err
 }
 
 func (g *manualNet) add(n, peer *raft) error {
 	err := n.ProposeAddPeer(peer.id)
-	g.takeProposals(n)
+	g.processProposals(n)
 	return err
 }
 
-func (g *manualNet) takeProposals(n *raft) {
+func (g *manualNet) processProposals(n *raft) {
 	for _, p := range n.prop.pop() {
 		n.sendMembershipChange(p.Entry)
 	}
@@ -268,8 +268,8 @@ func (g *manualNet) peers(n *raft) string {
 	return strings.Join(names, "")
 }
 
-// changes returns the indexes of the uncommitted membership changes in a node's log.
-func (g *manualNet) changes(n *raft) (indexes []uint64) {
+// pendingChanges returns the indexes of the uncommitted membership changes in a node's log.
+func (g *manualNet) pendingChanges(n *raft) (indexes []uint64) {
 	for index := n.commit + 1; index <= n.pindex; index++ {
 		ae, err := n.loadEntry(index)
 		require_NoError(g.t, err)
@@ -293,16 +293,16 @@ func (g *manualNet) entry(n *raft, index uint64) string {
 	return fmt.Sprintf("%d %s", ae.term, e.Type)
 }
 
-func (g *manualNet) seen(format string, args ...any) {
-	g.t.Logf("seen: "+format, args...)
+func (g *manualNet) observe(format string, args ...any) {
+	g.t.Logf("observed: "+format, args...)
 }
 
-// elected makes the first node the leader and commits its peer state on all nodes.
-func (g *manualNet) elected() {
+// electFirstNode makes the first node the leader and commits its peer state on all nodes.
+func (g *manualNet) electFirstNode() {
 	g.t.Helper()
 	require_True(g.t, g.campaign(g.nodes[0]))
 	g.run()
-	g.beat(g.nodes[0])
+	g.heartbeat(g.nodes[0])
 }
 
 // S9. The append that carries a second change also commits the first. That commit clears the follower's record of
@@ -310,7 +310,7 @@ func (g *manualNet) elected() {
 func TestDefectSecondChangeWhileFirstIsInFlight(t *testing.T) {
 	net := newManualNet(t, 5, 5)
 	a, b, c, d, e := net.nodes[0], net.nodes[1], net.nodes[2], net.nodes[3], net.nodes[4]
-	net.elected()
+	net.electFirstNode()
 
 	require_NoError(t, net.remove(a, e))
 	net.run()
@@ -322,18 +322,18 @@ func TestDefectSecondChangeWhileFirstIsInFlight(t *testing.T) {
 	// The leader tracks the change; the follower does not.
 	require_Equal(t, b.pindex, 3)
 	require_Equal(t, b.commit, 2)
-	require_Len(t, len(net.changes(b)), 1)
+	require_Len(t, len(net.pendingChanges(b)), 1)
 	require_True(t, a.MembershipChangeInProgress())
 	require_False(t, b.MembershipChangeInProgress())
 
-	net.only(b, c)
+	net.connectOnly(b, c)
 	require_True(t, net.campaign(b))
 	require_NoError(t, net.remove(b, c))
 	require_Equal(t, b.commit, 2)
-	require_True(t, slices.Equal(net.changes(b), []uint64{3, 5}))
+	require_True(t, slices.Equal(net.pendingChanges(b), []uint64{3, 5}))
 	require_Equal(t, net.peers(c), "ABCD")
 	require_Equal(t, net.peers(b), "AB")
-	net.seen("two changes in flight at %v, commit %d; peers by log %s, by leader %s", net.changes(b), b.commit, net.peers(c), net.peers(b))
+	net.observe("two changes in flight at %v, commit %d; peer set is %s on a follower and %s on the leader", net.pendingChanges(b), b.commit, net.peers(c), net.peers(b))
 }
 
 // S1, S4, S6. The same follower does not revert the change when it is truncated. Its peer set lacks a peer until
@@ -341,11 +341,11 @@ func TestDefectSecondChangeWhileFirstIsInFlight(t *testing.T) {
 func TestDefectTruncatedChangeIsNotReverted(t *testing.T) {
 	net := newManualNet(t, 7, 7)
 	a, b, c := net.nodes[0], net.nodes[1], net.nodes[2]
-	net.elected()
+	net.electFirstNode()
 
 	require_NoError(t, net.remove(a, net.nodes[6]))
 	net.run()
-	net.only(a, b)
+	net.connectOnly(a, b)
 	require_NoError(t, net.remove(a, net.nodes[5]))
 	net.run()
 	require_Equal(t, net.peers(a), "ABCDE")
@@ -353,18 +353,18 @@ func TestDefectTruncatedChangeIsNotReverted(t *testing.T) {
 
 	// The peers whose logs end before the second removal elect C, which overwrites it. Only nodes that still track the
 	// change revert it.
-	net.only(net.nodes[2:]...)
+	net.connectOnly(net.nodes[2:]...)
 	require_True(t, net.campaign(c))
 	net.heal()
 	net.run()
-	require_Len(t, len(net.changes(a)), 0)
-	require_Len(t, len(net.changes(b)), 0)
+	require_Len(t, len(net.pendingChanges(a)), 0)
+	require_Len(t, len(net.pendingChanges(b)), 0)
 	require_Equal(t, net.entry(b, 3), net.entry(c, 3))
 	require_Equal(t, net.peers(a), "ABCDEF")
 	require_Equal(t, net.peers(b), "ABCDE")
-	net.seen("the removal is in no log; peers by the leader %s, by a follower %s", net.peers(c), net.peers(b))
+	net.observe("no log contains the removal; peer set is %s on the leader and %s on a follower", net.peers(c), net.peers(b))
 
-	net.beat(c)
+	net.heartbeat(c)
 	require_Equal(t, net.peers(b), "ABCDEF")
 }
 
@@ -372,13 +372,13 @@ func TestDefectTruncatedChangeIsNotReverted(t *testing.T) {
 func TestDefectAcknowledgmentOfARemovedPeerCounts(t *testing.T) {
 	net := newManualNet(t, 6, 6)
 	a, b, f := net.nodes[0], net.nodes[1], net.nodes[5]
-	net.elected()
+	net.electFirstNode()
 
-	net.only(a, f)
+	net.connectOnly(a, f)
 	x := net.write(a, "x")
 	net.run()
 	require_Len(t, len(a.acks[x]), 1)
-	net.only(a)
+	net.connectOnly(a)
 	require_NoError(t, net.remove(a, f))
 	net.run()
 	require_Equal(t, a.qn, 3)
@@ -386,7 +386,7 @@ func TestDefectAcknowledgmentOfARemovedPeerCounts(t *testing.T) {
 	// B stores x late. The removal is dropped.
 	buf, err := a.loadEntry(x)
 	require_NoError(t, err)
-	net.only(a, b)
+	net.connectOnly(a, b)
 	net.deliver(manualMsg{a, a.asubj, a.areply, buf.buf})
 	net.run()
 	require_Equal(t, net.peers(a), "ABCDE")
@@ -398,7 +398,7 @@ func TestDefectAcknowledgmentOfARemovedPeerCounts(t *testing.T) {
 		}
 	}
 	require_Equal(t, holders, "ABF")
-	net.seen("entry %d is committed for %s; %s have it, a majority neither of these five nor of the six before", x, net.peers(a), holders)
+	net.observe("entry %d committed with peer set %s; only %s store it, which is no majority of the old or the new set", x, net.peers(a), holders)
 }
 
 // S1, S2, S4, S5. A peer state that commits after a later removal was stored reverts that removal. Leader and
@@ -420,14 +420,14 @@ func TestDefectOlderPeerStateRevertsChange(t *testing.T) {
 	require_Equal(t, b.commit, 1)
 	require_Equal(t, net.peers(a), "AB")
 	require_Equal(t, net.peers(b), "ABC")
-	net.seen("the log of B ends with the removal of C; peers by the leader %s, by B %s", net.peers(a), net.peers(b))
+	net.observe("the log of B ends with the removal of C; peer set is %s on the leader and %s on B", net.peers(a), net.peers(b))
 
 	// B becomes the leader and commits the removal, followed by its own peer state.
-	net.only(b, c)
+	net.connectOnly(b, c)
 	require_True(t, net.campaign(b))
 	net.heal()
 	net.run()
-	net.beat(b)
+	net.heartbeat(b)
 	require_Equal(t, net.entry(a, 3), "2 PeerState")
 	for _, n := range net.nodes {
 		require_Equal(t, n.pindex, 3)
@@ -436,22 +436,22 @@ func TestDefectOlderPeerStateRevertsChange(t *testing.T) {
 	}
 	require_Equal(t, net.peers(b), "AB")
 	require_Equal(t, net.peers(a), "ABC")
-	net.seen("all is committed; peers by the leader %s, by its follower %s", net.peers(b), net.peers(a))
+	net.observe("all entries are committed; peer set is %s on the leader and %s on its follower", net.peers(b), net.peers(a))
 
 	// B is isolated and proposes to remove A. It restarts and campaigns, and so does A.
-	net.only(a, c)
+	net.connectOnly(a, c)
 	require_NoError(t, net.remove(b, a))
 	require_Equal(t, b.commit, 4)
 	require_Equal(t, net.peers(b), "B")
 	b.stepdown(noLeader)
-	net.act(b)
+	net.process(b)
 	require_True(t, net.campaign(b))
 	require_True(t, net.campaign(a))
 	require_Equal(t, a.State(), Leader)
 	require_Equal(t, b.State(), Leader)
 	require_Equal(t, a.term, b.term)
 	net.run()
-	net.seen("two leaders of term %d: A by %s, B by %s", a.term, net.peers(a), net.peers(b))
+	net.observe("two leaders of term %d: A with peer set %s, B with peer set %s", a.term, net.peers(a), net.peers(b))
 
 	net.write(b, "written through B")
 	net.write(a, "written through A")
@@ -466,12 +466,12 @@ func TestDefectOlderPeerStateRevertsChange(t *testing.T) {
 	net.heal()
 	net.write(a, "after healing")
 	net.run()
-	net.beat(a)
+	net.heartbeat(a)
 	require_Equal(t, b.State(), Follower)
 	require_Equal(t, net.entry(a, 7), net.entry(b, 7))
 	require_Equal(t, b.commit, 7)
 	require_NotEqual(t, net.entry(a, 6), net.entry(b, 6))
-	net.seen("committed at 6: %q and %q, also after healing", net.entry(a, 6), net.entry(b, 6))
+	net.observe("index 6 is committed as both %q and %q, even after healing", net.entry(a, 6), net.entry(b, 6))
 }
 
 // L1. A peer with its own removal in its log does not campaign. If its log is the longest, no other peer can win
@@ -479,7 +479,7 @@ func TestDefectOlderPeerStateRevertsChange(t *testing.T) {
 func TestDefectOwnRemovalInFlightLeavesNoLeader(t *testing.T) {
 	net := newManualNet(t, 3, 3)
 	a, b, c := net.nodes[0], net.nodes[1], net.nodes[2]
-	net.elected()
+	net.electFirstNode()
 
 	net.linked = func(from, to *raft) bool { return from == a && to == b }
 	require_NoError(t, net.remove(a, b))
@@ -487,49 +487,49 @@ func TestDefectOwnRemovalInFlightLeavesNoLeader(t *testing.T) {
 	require_Equal(t, b.pindex, 2)
 
 	// A is down permanently. B and C are a connected majority.
-	net.only(b, c)
+	net.connectOnly(b, c)
 	const rounds = 3
 	for range rounds {
 		require_False(t, net.campaign(c))
 		require_False(t, net.campaign(b))
 		require_Equal(t, b.State(), Follower)
 	}
-	net.seen("%d rounds of election, term %d, no leader: B must not, C has too little", rounds, c.term)
+	net.observe("no leader after %d elections (term %d): B does not campaign, and C's log is too short", rounds, c.term)
 }
 
 // S1, S10. Two removals that are queued together empty a group of two. Each node then wins every election with
 // zero votes.
-func TestDefectEmptiedGroupHasLeadersNobodyElected(t *testing.T) {
+func TestDefectEmptyGroupElectsLeadersWithoutVotes(t *testing.T) {
 	net := newManualNet(t, 2, 2)
 	a, b := net.nodes[0], net.nodes[1]
-	net.elected()
+	net.electFirstNode()
 
 	require_NoError(t, a.ProposeRemovePeer(b.id))
 	require_NoError(t, a.ProposeRemovePeer(a.id))
-	net.takeProposals(a)
+	net.processProposals(a)
 	net.run()
-	net.beat(a)
+	net.heartbeat(a)
 	require_Equal(t, net.peers(a), "")
 	require_Equal(t, net.peers(b), "")
 	require_Equal(t, a.commit, 3)
 	require_Equal(t, a.State(), Leader)
-	net.seen("no peers, cluster size %d, and A leads on", a.csz)
+	net.observe("the peer set is empty (cluster size %d), but A is still the leader", a.csz)
 
 	// The nodes are partitioned, and both campaign.
-	net.only()
+	net.connectOnly()
 	a.stepdown(noLeader)
-	net.act(a)
+	net.process(a)
 	require_True(t, net.campaign(a))
 	require_True(t, net.campaign(b))
 	require_Equal(t, a.term, b.term)
-	net.seen("two leaders of term %d, for neither of whom anybody's vote counts", a.term)
+	net.observe("two leaders of term %d, each elected with zero valid votes", a.term)
 	require_False(t, a.shouldCountVoteFromPeer(a.id))
 	require_False(t, b.shouldCountVoteFromPeer(b.id))
 }
 
 // S4. A new peer counts votes by its bootstrap peer set, even if no log contains that set. Together with a lagging
 // peer it forms a majority.
-func TestDefectNewcomerThatNobodyAddedIsElected(t *testing.T) {
+func TestDefectNonMemberIsElected(t *testing.T) {
 	net := newManualNet(t, 4, 3)
 	a, b, c, d := net.nodes[0], net.nodes[1], net.nodes[2], net.nodes[3]
 	d.UpdateKnownPeers([]string{b.id, c.id, d.id})
@@ -537,42 +537,42 @@ func TestDefectNewcomerThatNobodyAddedIsElected(t *testing.T) {
 	require_True(t, net.campaign(a))
 	net.run()
 
-	net.only(a, b)
+	net.connectOnly(a, b)
 	x := net.write(a, "x")
 	net.run()
 	require_Equal(t, a.commit, x)
 
-	net.only(c, d)
+	net.connectOnly(c, d)
 	require_True(t, net.campaign(d))
 	net.run()
 	require_Equal(t, net.peers(a), "ABC")
 	require_Equal(t, d.commit, x)
 	require_NotEqual(t, net.entry(d, x), net.entry(a, x))
-	net.seen("committed at %d: %q by %s, %q by %s", x, net.entry(a, x), net.peers(a), net.entry(d, x), net.peers(d))
+	net.observe("index %d is committed as %q by peer set %s and as %q by peer set %s", x, net.entry(a, x), net.peers(a), net.entry(d, x), net.peers(d))
 }
 
 // S8. A peer that resets its log deletes its snapshot but keeps the snapshot's index.
 func TestDefectResetKeepsTheIndexOfTheSnapshot(t *testing.T) {
 	net := newManualNet(t, 3, 3)
 	a, b := net.nodes[0], net.nodes[1]
-	net.only(a, b)
-	net.elected()
+	net.connectOnly(a, b)
+	net.electFirstNode()
 	require_NoError(t, a.InstallSnapshot([]byte("state"), true))
 	net.write(a, "x")
-	net.lose()
+	net.dropQueued()
 
 	// B has lost its unsynced entries. C has an empty log.
 	b.Lock()
 	b.resetWAL()
 	b.Unlock()
-	net.only(b, net.nodes[2])
+	net.connectOnly(b, net.nodes[2])
 	require_True(t, net.campaign(b))
 	net.run()
 
 	net.heal()
-	net.beat(b)
+	net.heartbeat(b)
 	require_Equal(t, a.pindex, 0)
 	require_Equal(t, a.snapfile, _EMPTY_)
 	require_Equal(t, a.papplied, 1)
-	net.seen("last index %d, applied %d, no snapshot, whose index is %d", a.pindex, a.applied, a.papplied)
+	net.observe("last index %d, applied %d, snapshot deleted, but its index is still %d", a.pindex, a.applied, a.papplied)
 }

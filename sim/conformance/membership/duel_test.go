@@ -11,15 +11,15 @@ import (
 const (
 	duelGroups  = 60
 	duelMembers = 7
-	duelFor     = 60 * time.Second
+	duelTimeout = 60 * time.Second
 
 	// One-way delay of a link.
-	duelNear = 300 * time.Millisecond
-	duelFar  = 500 * time.Millisecond
+	duelMinDelay = 300 * time.Millisecond
+	duelMaxDelay = 500 * time.Millisecond
 )
 
-// duelLine holds the in-flight messages of one group of running nodes. Each link delivers in order.
-type duelLine struct {
+// duelNetwork holds the in-flight messages of one group of running nodes. Each link delivers in order.
+type duelNetwork struct {
 	net *manualNet
 
 	mu   sync.Mutex
@@ -33,7 +33,7 @@ type duelMsg struct {
 	at time.Time
 }
 
-func (d *duelLine) send(m manualMsg) {
+func (d *duelNetwork) send(m manualMsg) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	for _, to := range d.net.nodes {
@@ -41,7 +41,7 @@ func (d *duelLine) send(m manualMsg) {
 			continue
 		}
 		link := [2]*raft{m.from, to}
-		at := time.Now().Add(duelNear + rand.N(duelFar-duelNear))
+		at := time.Now().Add(duelMinDelay + rand.N(duelMaxDelay-duelMinDelay))
 		if at.Before(d.last[link]) {
 			at = d.last[link]
 		}
@@ -51,7 +51,7 @@ func (d *duelLine) send(m manualMsg) {
 }
 
 // due removes and returns the messages that have arrived.
-func (d *duelLine) due(now time.Time) (due []duelMsg) {
+func (d *duelNetwork) due(now time.Time) (due []duelMsg) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	d.sent = slices.DeleteFunc(d.sent, func(m duelMsg) bool {
@@ -65,9 +65,9 @@ func (d *duelLine) due(now time.Time) (due []duelMsg) {
 	return due
 }
 
-// live starts the nodes' goroutines, with election timers as after a restart and a state machine that applies
+// startNodes starts the nodes' goroutines, with election timers as after a restart and a state machine that applies
 // immediately.
-func (d *duelLine) live() {
+func (d *duelNetwork) startNodes() {
 	for _, n := range d.net.nodes {
 		n.stepdown(noLeader)
 		n.resetElectionTimeoutWithLock()
@@ -86,60 +86,60 @@ func (d *duelLine) live() {
 	}
 }
 
-// leaderWithin returns the time until a quorum has a leader's first entry, or false on timeout.
-func (d *duelLine) leaderWithin(most time.Duration) (time.Duration, bool) {
-	d.live()
+// awaitLeader returns the time until a quorum has a leader's first entry, or false on timeout.
+func (d *duelNetwork) awaitLeader(timeout time.Duration) (time.Duration, bool) {
+	d.startNodes()
 	defer func() {
 		for _, n := range d.net.nodes {
 			n.Stop()
 		}
 	}()
-	for start := time.Now(); time.Since(start) < most; time.Sleep(time.Millisecond) {
+	for start := time.Now(); time.Since(start) < timeout; time.Sleep(time.Millisecond) {
 		for _, m := range d.due(time.Now()) {
-			d.net.hand(m.manualMsg, m.to)
+			d.net.dispatch(m.manualMsg, m.to)
 		}
 		if slices.ContainsFunc(d.net.nodes, (*raft).Leader) {
 			return time.Since(start), true
 		}
 	}
-	return most, false
+	return timeout, false
 }
 
 // L1, L2. A peer that rejects a candidate with a shorter log campaigns 0.1 to 0.8 s later. If the round-trip time
 // is longer than that, the two peers with the longest logs depose each other repeatedly.
-func TestDefectDuelOverSlowLinks(t *testing.T) {
+func TestDefectDuelingCandidatesOverSlowLinks(t *testing.T) {
 	c := createJetStreamClusterExplicit(t, "DUEL", 3)
 	t.Cleanup(c.shutdown)
 	var mu sync.Mutex
 	var wg sync.WaitGroup
-	var took []time.Duration
+	var durations []time.Duration
 	var terms []uint64
 	for range duelGroups {
 		net := newManualNetOn(t, c, duelMembers, duelMembers)
-		net.elected()
-		net.write(net.nodes[0], "alone")
-		net.lose()
+		net.electFirstNode()
+		net.write(net.nodes[0], "unreplicated")
+		net.dropQueued()
 		before := net.nodes[0].Term()
-		line := &duelLine{net: net, last: map[[2]*raft]time.Time{}}
-		net.live = line.send
+		delayed := &duelNetwork{net: net, last: map[[2]*raft]time.Time{}}
+		net.live = delayed.send
 		wg.Add(1)
 		go func() {
 			defer wg.Done()
-			time, _ := line.leaderWithin(duelFor)
+			elapsed, _ := delayed.awaitLeader(duelTimeout)
 			term := uint64(0)
 			for _, n := range net.nodes {
 				term = max(term, n.Term())
 			}
 			mu.Lock()
 			defer mu.Unlock()
-			took = append(took, time)
+			durations = append(durations, elapsed)
 			terms = append(terms, term-before)
 		}()
 	}
 	wg.Wait()
-	slices.Sort(took)
+	slices.Sort(durations)
 	slices.Sort(terms)
-	t.Logf("seen: until a leader: median %v, nine of ten within %v, longest %v; terms %d, %d, %d", took[duelGroups/2].Round(time.Second/10),
-		took[duelGroups*9/10].Round(time.Second/10), took[duelGroups-1].Round(time.Second/10), terms[duelGroups/2], terms[duelGroups*9/10], terms[duelGroups-1])
+	t.Logf("observed: time to a leader: median %v, p90 %v, max %v; terms used: median %d, p90 %d, max %d", durations[duelGroups/2].Round(time.Second/10),
+		durations[duelGroups*9/10].Round(time.Second/10), durations[duelGroups-1].Round(time.Second/10), terms[duelGroups/2], terms[duelGroups*9/10], terms[duelGroups-1])
 	require_True(t, terms[duelGroups-1] > 10)
 }

@@ -158,7 +158,7 @@ class RandomSchedulesTest {
         assertThat(FaultScheduleRunner.run(schedule)).isEmpty();
     }
 
-    /** Corresponds to {@code TestDefectNewcomerThatNobodyAddedIsElected} in sim/conformance/membership. */
+    /** Corresponds to {@code TestDefectNonMemberIsElected} in sim/conformance/membership. */
     @Example
     void laggingPeersMayElectNonMember() {
         List<Step> steps = List.of(

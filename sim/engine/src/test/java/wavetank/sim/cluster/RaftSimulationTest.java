@@ -66,7 +66,7 @@ class RaftSimulationTest {
         assertThat(group.hasStableLeader()).isTrue();
     }
 
-    /** So it is with real nodes: sim/conformance/membership, {@code DuelOverSlowLinks}. */
+    /** So it is with real nodes: sim/conformance/membership, {@code DuelingCandidatesOverSlowLinks}. */
     @Test
     void slowLinksCanCauseDuelingCandidatesForManyTerms() {
         assertThat(maxTermsToElectAfterRestart(Latency.uniform(300_000, 500_000)))

@@ -182,7 +182,7 @@ class HelpPagesTest {
         }
     }
 
-    /** Observed with the real CLI. */
+    /** The expected behavior was observed with the real CLI. */
     @Test
     void helpCommandWithHelpFlagPrintsTheFullPage() {
         assertThat(runCli(List.of("help", "--help"), CliStyle.MODERN))

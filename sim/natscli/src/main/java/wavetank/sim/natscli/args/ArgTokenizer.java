@@ -5,7 +5,10 @@ import java.util.Deque;
 import java.util.List;
 import java.util.function.IntPredicate;
 
-/** Tokenizer that splits a command line into long flags, short flags and plain words, as fisk does. */
+/**
+ * Tokenizer that splits a command line into long flags, short flags and plain words. It follows fisk, the real CLI's
+ * argument parser.
+ */
 final class ArgTokenizer {
     enum Type {
         LONG,

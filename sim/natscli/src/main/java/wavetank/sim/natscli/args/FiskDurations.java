@@ -4,7 +4,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import wavetank.sim.gocompat.GoText;
 
-/** Parser of duration flags. It accepts Go's units plus d, w, M (30 days) and y (365 days). */
+/**
+ * Parser of duration flags, compatible with fisk, the real CLI's argument parser. It accepts Go's units plus d, w, M
+ * (30 days) and y (365 days).
+ */
 public final class FiskDurations {
     /** Thrown for an invalid duration, with fisk's message. */
     public static final class InvalidDurationException extends Exception {

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Renderer of help pages in the layout of fisk's compact template. */
+/** Renderer of help pages in the compact layout of fisk, the real CLI's argument parser. */
 final class HelpRenderer<A> {
     private static final int INDENT = 2;
     private static final int GAP = 2;

@@ -8,8 +8,8 @@ import wavetank.sim.gocompat.GoText;
 import wavetank.sim.natscli.args.ArgTokenizer.ArgToken;
 
 /**
- * The result of one pass over a command line (fisk {@code parse}): the command path, the matched flags and arguments,
- * and the first syntax error.
+ * The result of one pass over a command line: the command path, the matched flags and arguments, and the first syntax
+ * error. It corresponds to {@code parse} in fisk, the real CLI's argument parser.
  */
 final class ScannedCommandLine<A> {
     /** A flag or argument definition and the value given for it. */

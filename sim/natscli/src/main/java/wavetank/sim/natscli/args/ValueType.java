@@ -9,7 +9,7 @@ public enum ValueType {
     STRING,
     /** One of a fixed list of values. */
     CHOICE,
-    /** A Go {@code int}, which fisk parses as a float. */
+    /** A Go {@code int}, which the real CLI parses as a float and truncates. */
     INT,
     INT64,
     UINT32,

@@ -1,6 +1,7 @@
 package wavetank.sim.natscli.client;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -33,27 +34,27 @@ public interface CliFileSystem {
         return new CliFileSystem() {
             @Override
             public boolean exists(String path) {
-                return java.nio.file.Files.exists(Path.of(path));
+                return Files.exists(Path.of(path));
             }
 
             @Override
             public String read(String path) throws IOException {
-                return java.nio.file.Files.readString(Path.of(path));
+                return Files.readString(Path.of(path));
             }
 
             @Override
             public void write(String path, String text) throws IOException {
-                java.nio.file.Files.writeString(Path.of(path), text);
+                Files.writeString(Path.of(path), text);
             }
 
             @Override
             public byte[] readBytes(String path) throws IOException {
-                return java.nio.file.Files.readAllBytes(Path.of(path));
+                return Files.readAllBytes(Path.of(path));
             }
 
             @Override
             public void writeBytes(String path, byte[] bytes) throws IOException {
-                java.nio.file.Files.write(Path.of(path), bytes);
+                Files.write(Path.of(path), bytes);
             }
 
             @Override
@@ -63,12 +64,12 @@ public interface CliFileSystem {
 
             @Override
             public boolean isDirectory(String path) {
-                return java.nio.file.Files.isDirectory(Path.of(path));
+                return Files.isDirectory(Path.of(path));
             }
 
             @Override
             public List<String> list(String path) throws IOException {
-                try (Stream<Path> content = java.nio.file.Files.list(Path.of(path))) {
+                try (Stream<Path> content = Files.list(Path.of(path))) {
                     return content.map(entry -> String.valueOf(entry.getFileName()))
                             .sorted()
                             .toList();
@@ -77,7 +78,7 @@ public interface CliFileSystem {
 
             @Override
             public void createDirectories(String path) throws IOException {
-                java.nio.file.Files.createDirectories(Path.of(path));
+                Files.createDirectories(Path.of(path));
             }
         };
     }

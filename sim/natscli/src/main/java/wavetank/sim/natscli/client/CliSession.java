@@ -56,7 +56,7 @@ public final class CliSession {
         return style() == CliStyle.MODERN;
     }
 
-    /** Returns whether the style is one of the 2021 versions, which the NATS documentation shows. */
+    /** Returns whether the session reproduces a CLI version from 2021 (the {@code docs} or {@code classic} style). */
     public boolean isFirstGeneration() {
         return style() == CliStyle.CLASSIC || style() == CliStyle.DOCS;
     }

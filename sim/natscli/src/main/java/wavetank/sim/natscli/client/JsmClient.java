@@ -27,7 +27,10 @@ import wavetank.sim.json.ResponseReader;
 import wavetank.sim.json.natscli.BackupMetadata;
 import wavetank.sim.json.natscli.EventMessage;
 
-/** JetStream API client that sends the same requests as jsm.go's {@code Manager}. */
+/**
+ * JetStream API client that sends the same requests as the {@code Manager} of jsm.go, the JetStream management library
+ * that the real CLI uses for most commands.
+ */
 public final class JsmClient {
     private static final String PREFIX = "$JS.API";
 

@@ -55,7 +55,7 @@ public final class NatsGoClient {
                 .info();
     }
 
-    /** Returns the information, or empty if no asset has that name. */
+    /** Returns the stream information, or empty if the stream does not exist. */
     public Optional<StreamInfo> findStreamInfo(String name) throws CommandException {
         return expectUnlessError(STREAM_NOT_FOUND, call("STREAM.INFO." + name, Payload.EMPTY), ApiResponse.Stream.class)
                 .map(ApiResponse.Stream::info);
@@ -149,7 +149,7 @@ public final class NatsGoClient {
 
     // ---- consumers
 
-    /** Returns the information, or empty if no asset has that name. */
+    /** Returns the consumer information, or empty if the consumer does not exist. */
     public Optional<ConsumerInfo> findConsumer(String stream, String name) throws CommandException {
         ApiResponse response = call("CONSUMER.INFO." + stream + "." + name, Payload.EMPTY);
         return expectUnlessError(CONSUMER_NOT_FOUND, response, ApiResponse.Consumer.class)

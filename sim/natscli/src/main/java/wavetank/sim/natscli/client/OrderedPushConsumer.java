@@ -101,8 +101,7 @@ public final class OrderedPushConsumer {
     }
 
     /**
-     * Delivers the existing messages and unsubscribes. The real CLI has no timeout here; this method fails if messages
-     * stop arriving.
+     * Delivers the existing messages and unsubscribes. Fails if messages stop arriving before all have been delivered.
      */
     private void drain() throws CommandException {
         catchUp();

@@ -194,7 +194,10 @@ public final class ExpressionBindings {
             .field("Stream", SequenceInfo::streamSeq)
             .field("Last", s -> nullIfZero(s.lastActive()));
 
-    /** Unlike for streams, the map keys are the lowercase Go field names instead of the JSON names. */
+    /**
+     * The consumer information. Unlike for streams, its map keys are the lowercase Go field names instead of the JSON
+     * names.
+     */
     private static final StructSchema<ConsumerInfo> CONSUMER = new StructSchema<ConsumerInfo>("api.ConsumerInfo")
             .field("Stream", ConsumerInfo::streamName)
             .field("Name", ConsumerInfo::name)

@@ -13,7 +13,7 @@ import wavetank.sim.natscli.common.AssetSelector;
 import wavetank.sim.natscli.common.LeaderPoller;
 import wavetank.sim.natscli.stream.StreamClusterActions;
 
-/** Implements {@code consumer cluster step-down}. Polls for the new leader at most five times. */
+/** Implementation of {@code consumer cluster step-down}. It polls for the new leader at most five times. */
 final class ConsumerStepDownAction {
     private static final int MAX_POLLS = 5;
 

@@ -10,7 +10,9 @@ import wavetank.sim.natscli.expr.FilterExpression.Node;
 
 /** Precedence-climbing parser of the expression language. */
 final class ExpressionParser {
+    // Precedence levels; a higher level binds more tightly.
     private static final int TERNARY = 0;
+    private static final int COMPARISON = 20;
     private static final int NOT = 50;
     private static final int SIGN = 90;
     private static final int POWER = 100;
@@ -21,17 +23,17 @@ final class ExpressionParser {
             Map.entry("or", 10),
             Map.entry("&&", 15),
             Map.entry("and", 15),
-            Map.entry("==", 20),
-            Map.entry("!=", 20),
-            Map.entry("<", 20),
-            Map.entry("<=", 20),
-            Map.entry(">", 20),
-            Map.entry(">=", 20),
-            Map.entry("in", 20),
-            Map.entry("matches", 20),
-            Map.entry("contains", 20),
-            Map.entry("startsWith", 20),
-            Map.entry("endsWith", 20),
+            Map.entry("==", COMPARISON),
+            Map.entry("!=", COMPARISON),
+            Map.entry("<", COMPARISON),
+            Map.entry("<=", COMPARISON),
+            Map.entry(">", COMPARISON),
+            Map.entry(">=", COMPARISON),
+            Map.entry("in", COMPARISON),
+            Map.entry("matches", COMPARISON),
+            Map.entry("contains", COMPARISON),
+            Map.entry("startsWith", COMPARISON),
+            Map.entry("endsWith", COMPARISON),
             Map.entry("..", 25),
             Map.entry("+", 30),
             Map.entry("-", 30),
@@ -77,7 +79,7 @@ final class ExpressionParser {
         while (true) {
             ExpressionToken operator = peek();
             boolean negated = operator.is("not")
-                    && PRECEDENCE.getOrDefault(tokens.get(position + 1).text(), 0) == 20;
+                    && PRECEDENCE.getOrDefault(tokens.get(position + 1).text(), 0) == COMPARISON;
             ExpressionToken binary = negated ? tokens.get(position + 1) : operator;
             int precedence =
                     binary.kind() == ExpressionToken.Kind.OPERATOR ? PRECEDENCE.getOrDefault(binary.text(), -1) : -1;

@@ -88,7 +88,7 @@ final class ClassicTableRenderer {
         return box.horizontal().repeat(innerWidth());
     }
 
-    /** Appends the centered title. An odd space of padding goes to the right. */
+    /** Appends the centered title. If the padding is odd, the extra space goes to the right. */
     private void appendTitle() {
         int free = innerWidth() - TextTable.displayWidth(table.title());
         int left = free / 2;

@@ -2,7 +2,10 @@ package wavetank.sim.natscli.format;
 
 import java.util.Optional;
 
-/** The version of the {@code nats} CLI whose output is reproduced. */
+/**
+ * The version of the {@code nats} CLI whose output is reproduced. {@link #DOCS} and {@link #CLASSIC} are called the
+ * ASCII styles; all but {@link #MODERN} are called the older styles.
+ */
 public enum CliStyle {
     /** The samples in the NATS documentation: hand-trimmed output of development builds from early 2021. */
     DOCS("docs"),

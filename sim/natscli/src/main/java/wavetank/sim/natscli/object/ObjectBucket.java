@@ -73,7 +73,7 @@ final class ObjectBucket {
         return STREAM_PREFIX + store;
     }
 
-    /** Whether a stream is an object store, by its name. */
+    /** Returns whether the stream name is that of an object store. */
     static boolean isStore(String stream) {
         return stream.startsWith(STREAM_PREFIX);
     }

@@ -4,10 +4,10 @@ import wavetank.sim.natscli.format.CliStyle;
 import wavetank.sim.natscli.format.ColorScheme;
 
 /**
- * The icon and colors of prompts (survey v2), which differ between CLI versions.
+ * The icon and colors of prompts, which differ between CLI versions. Colors are ANSI SGR parameters.
  *
  * @param icon prefix of a question, without the trailing space
- * @param reset SGR parameters that precede each color; newer survey versions reset the attributes first
+ * @param reset SGR parameters that precede each color; newer CLI versions reset the attributes first
  * @param iconColor SGR parameters of the icon
  * @param focusColor SGR parameters of the focused option
  */

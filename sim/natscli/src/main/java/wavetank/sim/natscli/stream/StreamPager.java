@@ -31,7 +31,10 @@ final class StreamPager {
     private static final int DEFAULT_PAGE_SIZE = 10;
     private static final long SECOND_MICROS = 1_000_000;
 
-    /** A short gap is enough, because a status message immediately follows the last message. */
+    /**
+     * Maximum wait for the next message of a page. It can be short, because a status message immediately follows the
+     * last one.
+     */
     private static final long QUIET_MICROS = SECOND_MICROS / 10;
 
     private static final long NANOS_PER_SECOND = 1_000_000_000;
@@ -78,8 +81,8 @@ final class StreamPager {
     private void deleteConsumerQuietly(String stream, String consumer) {
         try {
             api.deleteConsumer(stream, consumer);
-        } catch (CommandException e) {
-            assert !e.message().isEmpty();
+        } catch (CommandException ignored) {
+            // The consumer expires on its own.
         }
     }
 

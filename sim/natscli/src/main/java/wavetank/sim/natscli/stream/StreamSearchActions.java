@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import wavetank.core.api.ApiResponse;
 import wavetank.core.api.common.Page;
 import wavetank.core.api.stream.StreamInfo;
@@ -39,7 +40,7 @@ final class StreamSearchActions {
             session.print(names.isEmpty() ? "\n" : StreamListReport.renderNames(names));
         } else {
             ApiResponse.StreamList list = new ApiResponse.StreamList(
-                    new Page(found.size(), 0, found.size()), found, List.of(), new java.util.TreeMap<>());
+                    new Page(found.size(), 0, found.size()), found, List.of(), new TreeMap<>());
             session.print(StreamListReport.render(list, "", true, session.reportContext()));
         }
         return 0;

@@ -38,7 +38,7 @@ class CommandLineParserTest {
                             .action("add")));
 
     private static ParseResult<String> parse(Map<String, String> environment, String... args) {
-        return new CommandLineParser<>(PROGRAM, name -> environment.getOrDefault(name, ""), "there.json"::equals, 80)
+        return new CommandLineParser<>(PROGRAM, name -> environment.getOrDefault(name, ""), "existing.json"::equals, 80)
                 .parse(List.of(args));
     }
 
@@ -136,9 +136,9 @@ class CommandLineParserTest {
         assertThat(parseError("stream", "add", "X", "--sort=bogus"))
                 .isEqualTo("enum value must be one of name,size, got 'bogus'");
         assertThat(parseError("stream", "add", "X", "--meta=a")).isEqualTo("expected KEY=VALUE got 'a'");
-        assertThat(parseError("stream", "add", "X", "--config=gone.json")).isEqualTo("path 'gone.json' does not exist");
-        assertThat(values("stream", "add", "X", "--config=there.json").string("config"))
-                .isEqualTo("there.json");
+        assertThat(parseError("stream", "add", "X", "--config=missing.json")).isEqualTo("path 'missing.json' does not exist");
+        assertThat(values("stream", "add", "X", "--config=existing.json").string("config"))
+                .isEqualTo("existing.json");
     }
 
     @Test

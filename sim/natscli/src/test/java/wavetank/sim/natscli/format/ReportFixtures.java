@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import wavetank.core.api.ApiResponse;
 import wavetank.core.api.common.ApiTime;
@@ -87,7 +88,7 @@ public final class ReportFixtures {
 
     public static ApiResponse.StreamList streams(StreamInfo... streams) {
         return new ApiResponse.StreamList(
-                new Page(streams.length, 0, 256), Arrays.asList(streams), List.of(), new java.util.TreeMap<>());
+                new Page(streams.length, 0, 256), Arrays.asList(streams), List.of(), new TreeMap<>());
     }
 
     public static ApiResponse.Jsz jsz(
