@@ -476,7 +476,7 @@ def print_requests(seed, count):
     requests = RequestGenerator(seed)
     for _ in range(count):
         subject, headers, body = requests.next()
-        if ".STREAM.CREATE." in subject:
+        if ".STREAM.CREATE." in subject and isinstance(body, dict):
             requests.record_config(subject, body)
         if not any(word in subject for word in UNCAPTURED):
             print(subject, "|".join(f"{key}: {value}" for key, value in headers.items()), encode(body), "", sep="\t")

@@ -83,10 +83,10 @@ final class ObjectBucket {
     }
 
     static List<String> subjects(String store) {
-        return List.of(chunks(store, ">"), "$O." + store + ".M.>");
+        return List.of(chunkSubject(store, ">"), "$O." + store + ".M.>");
     }
 
-    private static String chunks(String store, String id) {
+    private static String chunkSubject(String store, String id) {
         return "$O." + store + ".C." + id;
     }
 
@@ -143,7 +143,7 @@ final class ObjectBucket {
     /** Starts reading an object's chunks. */
     OrderedPushConsumer fetch(ObjectInfo object, Consumer<byte[]> chunks) throws CommandException {
         OrderedPushConsumer.WatchOptions options =
-                new OrderedPushConsumer.WatchOptions(stream, chunks(name, object.id()), DeliverPolicy.ALL);
+                new OrderedPushConsumer.WatchOptions(stream, chunkSubject(name, object.id()), DeliverPolicy.ALL);
         return OrderedPushConsumer.start(
                 session,
                 library,
@@ -184,10 +184,10 @@ final class ObjectBucket {
     ObjectInfo put(ObjectInfo template, byte[] content) throws CommandException {
         Optional<Entry> existing = find(template.name());
         String id = session.uniqueId(ID_LENGTH);
-        List<Payload> chunks = chunks(content, (int) template.chunkSize());
+        List<Payload> chunks = splitIntoChunks(content, (int) template.chunkSize());
         Optional<ApiError> error = Optional.empty();
         for (Payload chunk : chunks) {
-            error = firstError(error, library.publish(chunks(name, id), Headers.NONE, chunk));
+            error = firstError(error, library.publish(chunkSubject(name, id), Headers.NONE, chunk));
         }
         ObjectInfo stored = new ObjectInfo(
                 name,
@@ -203,11 +203,12 @@ final class ObjectBucket {
         error = firstError(error, publishMetadata(stored));
         if (error.isPresent()) {
             library.sendWithoutWaiting(
-                    "STREAM.PURGE." + stream, RequestWriter.write(new ApiRequest.StreamPurge(0, chunks(name, id), 0)));
+                    "STREAM.PURGE." + stream,
+                    RequestWriter.write(new ApiRequest.StreamPurge(0, chunkSubject(name, id), 0)));
             throw CommandException.fromClientLibrary(error.get());
         }
         if (existing.isPresent() && !existing.get().object().deleted()) {
-            library.purge(stream, chunks(name, existing.get().object().id()), 0);
+            library.purge(stream, chunkSubject(name, existing.get().object().id()), 0);
         }
         return stored;
     }
@@ -220,7 +221,7 @@ final class ObjectBucket {
         return library.publish(metadataSubject(object.name()), Headers.of("Nats-Rollup", "sub"), object.write());
     }
 
-    private static List<Payload> chunks(byte[] content, int size) {
+    private static List<Payload> splitIntoChunks(byte[] content, int size) {
         List<Payload> chunks = new ArrayList<>();
         for (int from = 0; from < content.length; from += size) {
             chunks.add(Payload.of(Arrays.copyOfRange(content, from, Math.min(content.length, from + size))));
@@ -242,6 +243,6 @@ final class ObjectBucket {
         if (error.isPresent()) {
             throw CommandException.fromClientLibrary(error.get());
         }
-        library.purge(stream, chunks(name, stored.id()), 0);
+        library.purge(stream, chunkSubject(name, stored.id()), 0);
     }
 }

@@ -244,7 +244,7 @@ public final class ModernStreamInfoRenderer {
                 .rowIf(state.numDeleted() > 0, "Deleted Messages", Humanize.commas(state.numDeleted()))
                 .row("Active Consumers", Humanize.commas(state.consumerCount()))
                 .rowIf(state.numSubjects() > 0, "Number of Subjects", Humanize.commas(state.numSubjects()));
-        formatAlternates(columns);
+        addAlternates(columns);
     }
 
     /** Formats the lost messages as {@code 3 (1.2 KiB)}, or {@code 0} if there are none. */
@@ -261,7 +261,7 @@ public final class ModernStreamInfoRenderer {
                 : Humanize.commas(sequence) + " @ " + Humanize.localTime(time, context.zone());
     }
 
-    private void formatAlternates(ColumnBlock columns) {
+    private void addAlternates(ColumnBlock columns) {
         String label = "Alternates";
         for (String alternate : formatAlternates(info.alternates())) {
             columns.row(label, alternate);

@@ -136,7 +136,8 @@ class CommandLineParserTest {
         assertThat(parseError("stream", "add", "X", "--sort=bogus"))
                 .isEqualTo("enum value must be one of name,size, got 'bogus'");
         assertThat(parseError("stream", "add", "X", "--meta=a")).isEqualTo("expected KEY=VALUE got 'a'");
-        assertThat(parseError("stream", "add", "X", "--config=missing.json")).isEqualTo("path 'missing.json' does not exist");
+        assertThat(parseError("stream", "add", "X", "--config=missing.json"))
+                .isEqualTo("path 'missing.json' does not exist");
         assertThat(values("stream", "add", "X", "--config=existing.json").string("config"))
                 .isEqualTo("existing.json");
     }
