@@ -114,7 +114,7 @@ public final class NatsCli {
     }
 
     private int reportUsageError(ParseResult.Invalid<CliAction> invalid) {
-        if (invalid.usage().isEmpty() || isFirstGeneration()) {
+        if (invalid.usage().isEmpty() || is2021Cli()) {
             return reportError(invalid.message(), true);
         }
         io.err().accept("error: " + invalid.message() + "\n\n");
@@ -128,12 +128,12 @@ public final class NatsCli {
      * @param addHint whether the error is not fatal, in which case natscli 0.0.22 appends a help hint
      */
     private int reportError(String text, boolean addHint) {
-        String hint = addHint && isFirstGeneration() ? ", try --help" : "";
+        String hint = addHint && is2021Cli() ? ", try --help" : "";
         io.err().accept("nats: error: " + text + hint + "\n");
         return ERROR;
     }
 
-    private boolean isFirstGeneration() {
+    private boolean is2021Cli() {
         return environment.style() == CliStyle.CLASSIC || environment.style() == CliStyle.DOCS;
     }
 

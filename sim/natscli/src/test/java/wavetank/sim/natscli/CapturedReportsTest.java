@@ -36,7 +36,7 @@ import wavetank.sim.natscli.stream.StreamReport;
  * Renders captured server responses and compares the result byte for byte with the real CLI's output. Nothing is
  * masked, but some output depends on more than the responses: <ul>
  *   <li>natscli 0.0.23 does not know the JSZ field names that a 2.14 server uses for its stream, consumer, message
- *       and byte counts, and prints zeros. See {@link #asReadBy0023}.
+ *       and byte counts, and prints zeros. See {@link #asDecodedByClassicCli}.
  *   <li>The older versions compute some ages from the client's clock after the last response. See
  *       {@link #CLIENT_DELAYS}.
  *   <li>The round-trip times of {@code server list} are recorded only in its output. See {@link #serverList}.
@@ -246,7 +246,7 @@ final class CapturedReportsTest {
     private static String serverReport(ReportCapture capture) {
         List<ApiResponse.Jsz> replies = new ArrayList<>();
         for (ApiResponse.Jsz reply : capture.responses(ApiResponse.Jsz.class)) {
-            replies.add(capture.style() == CliStyle.CLASSIC ? asReadBy0023(reply) : reply);
+            replies.add(capture.style() == CliStyle.CLASSIC ? asDecodedByClassicCli(reply) : reply);
         }
         String last = capture.arguments().get(capture.arguments().size() - 1);
         if (last.matches("\\d+")) {
@@ -371,7 +371,7 @@ final class CapturedReportsTest {
                 ts);
     }
 
-    private static ApiResponse.Jsz asReadBy0023(ApiResponse.Jsz reply) {
+    private static ApiResponse.Jsz asDecodedByClassicCli(ApiResponse.Jsz reply) {
         JetStreamInfo data = reply.data();
         return new ApiResponse.Jsz(
                 reply.server(),

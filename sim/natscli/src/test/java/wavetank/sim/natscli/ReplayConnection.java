@@ -230,10 +230,10 @@ final class ReplayConnection implements CliConnection {
         List<Listener> matching = listeners.stream()
                 .filter(entry -> Subjects.matches(entry.subject(), subject))
                 .toList();
-        boolean delivered = matching.isEmpty()
+        boolean routeToOnlyListener = matching.isEmpty()
                 && listeners.size() == 1
                 && (message.reply().startsWith("$JS.ACK.") || subject.startsWith("_INBOX."));
-        (delivered ? List.copyOf(listeners) : matching)
+        (routeToOnlyListener ? List.copyOf(listeners) : matching)
                 .forEach(entry -> entry.listener().accept(message));
     }
 
@@ -327,15 +327,15 @@ final class ReplayConnection implements CliConnection {
     private void compareHeaders(@Nullable JsonNode exchange, Headers headers) {
         String captured = exchange == null ? "" : exchange.path("headers").asString("");
         if (strict && !captured.isEmpty()) {
-            String expected = fields(HeaderBlock.parse(captured.getBytes(StandardCharsets.UTF_8)));
-            String actual = fields(headers);
+            String expected = normalizeHeaders(HeaderBlock.parse(captured.getBytes(StandardCharsets.UTF_8)));
+            String actual = normalizeHeaders(headers);
             if (!expected.equals(actual)) {
                 deviations.add("headers " + actual + " instead of " + expected);
             }
         }
     }
 
-    private static String fields(Headers headers) {
+    private static String normalizeHeaders(Headers headers) {
         return headers.fields().stream()
                 .filter(entry -> !entry.name().equals("Nats-Required-Api-Level"))
                 .map(entry -> entry.name() + ": " + entry.value())
@@ -374,10 +374,10 @@ final class ReplayConnection implements CliConnection {
 
     private Message toReply(JsonNode response) {
         JsonNode body = response.has("_payload") ? response.get("_payload") : response;
-        long after = rtts.getOrDefault(body.path("server").path("name").asString(""), 0L);
+        long rttMicros = rtts.getOrDefault(body.path("server").path("name").asString(""), 0L);
         Headers headers = toResponse(response).headers();
         String text = body.isString() ? body.asString() : body.isNull() ? "" : body.toString();
-        return new Message(headers, Payload.of(text), "", "", after);
+        return new Message(headers, Payload.of(text), "", "", rttMicros);
     }
 
     /** Returns whether a response is a pull expiry, which reaches the CLI just after its own timeout. */

@@ -53,7 +53,7 @@ class StylesAndErrorsTest {
     }
 
     @Test
-    void docsShowsTheFirstLinesOfAMetaStepDown() {
+    void docsStyleLogsOldAndNewMetaLeader() {
         style = CliStyle.DOCS;
         assertThat(run("01-docs-supercluster/135-meta-step-down", "server", "cluster", "step-down"))
                 .isZero();
@@ -61,7 +61,7 @@ class StylesAndErrorsTest {
     }
 
     @Test
-    void docsConfirmsPeerRemovalWithoutWarning() {
+    void docsStyleConfirmsPeerRemovalWithoutWarning() {
         style = CliStyle.DOCS;
         promptInputs = List.of("");
         run(
@@ -74,7 +74,7 @@ class StylesAndErrorsTest {
     }
 
     @Test
-    void docsShowsAStreamsPeerRemoval() {
+    void docsStyleLogsStreamPeerRemoval() {
         style = CliStyle.DOCS;
         promptInputs = List.of("n2-c1");
         run("02-admin-five-servers/055-stream-peer-remove-prompt", "stream", "cluster", "peer-remove", "ORDERS");
@@ -86,7 +86,7 @@ class StylesAndErrorsTest {
     }
 
     @Test
-    void docsOmitsTheStreamCreatedLine() {
+    void docsStyleOmitsTheStreamCreatedLine() {
         style = CliStyle.DOCS;
         run(
                 "01-docs-supercluster/001-stream-add",
@@ -104,7 +104,7 @@ class StylesAndErrorsTest {
     }
 
     @Test
-    void docsUsesTheOldStepDownWording() {
+    void docsStyleUsesTheOldStepDownWording() {
         style = CliStyle.DOCS;
         run("01-docs-supercluster/108-stream-step-down", "stream", "cluster", "step-down", "ORDERS");
         assertThat(out.toString())
@@ -146,7 +146,7 @@ class StylesAndErrorsTest {
     }
 
     @Test
-    void anUnknownStreamIsNotSelectedWithNoSelect() {
+    void noSelectRejectsUnknownStreamWithoutPrompting() {
         promptInputs = List.of("ORDERS");
         run("05-errors/003-unknown-stream-info", "stream", "info", "NOPE", "--no-select");
         assertThat(out).hasToString("nats: error: could not pick a Stream to operate on: unknown stream \"NOPE\"\n");
@@ -161,7 +161,7 @@ class StylesAndErrorsTest {
     }
 
     @Test
-    void waitingForALeaderEndsAfterElevenTicks() {
+    void stepDownTimesOutAfterTenPolls() {
         style = CliStyle.CLASSIC_UTF8;
         run("13-misc/008-stream-step-down-R1.classic", "stream", "cluster", "step-down", "SOLO");
         assertThat(out.toString()).endsWith("nats: error: stream did not elect a new leader in time\n");

@@ -25,8 +25,8 @@ import wavetank.sim.natscli.client.JsmClient;
  * threshold flags.
  */
 final class AssetChecks {
-    private static final String NO_INFO = "could not load info";
-    private static final String NO_MESSAGE = "(10037)";
+    private static final String LOAD_ERROR_CONTEXT = "could not load info";
+    private static final String NO_MESSAGE_ERROR_SUFFIX = "(10037)";
 
     private AssetChecks() {}
 
@@ -63,11 +63,11 @@ final class AssetChecks {
     }
 
     private static <T> T load(CliSession session, Loader<T> loader) throws CommandException {
-        JsmClient api = session.jetStream(NO_INFO);
+        JsmClient api = session.jetStream(LOAD_ERROR_CONTEXT);
         try {
             return loader.load(api);
         } catch (CommandException e) {
-            throw e.withContext(NO_INFO);
+            throw e.withContext(LOAD_ERROR_CONTEXT);
         }
     }
 
@@ -414,11 +414,11 @@ final class AssetChecks {
         String subject = args.string("subject");
         return CheckRunner.run(session, "message", "Stream Message", result -> {
             ApiResponse.StoredMessage message;
-            JsmClient api = session.jetStream(NO_INFO);
+            JsmClient api = session.jetStream(LOAD_ERROR_CONTEXT);
             try {
                 message = api.getMessage(stream, 0, subject);
             } catch (CommandException e) {
-                throw e.message().endsWith(NO_MESSAGE)
+                throw e.message().endsWith(NO_MESSAGE_ERROR_SUFFIX)
                         ? CommandException.of("no message found")
                         : e.withContext("msg load failed");
             }

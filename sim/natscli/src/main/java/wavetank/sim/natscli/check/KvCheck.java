@@ -19,7 +19,7 @@ final class KvCheck {
         return CheckRunner.run(session, "kv", name, result -> {
             KvBucket bucket = openBucket(session, name);
             result.ok("bucket " + name);
-            StreamInfo stream = bucket.library().streamInfo(KvBucket.streamName(name));
+            StreamInfo stream = bucket.natsGo().streamInfo(KvBucket.streamName(name));
             long stored = stream.state().messages();
             long warn = args.number("values-warn");
             long critical = args.number("values-critical");
@@ -60,13 +60,13 @@ final class KvCheck {
      */
     private static void checkValueCount(CheckResult result, long stored, long warn, long critical) {
         String text = stored + " values";
-        boolean tooFew = critical < warn;
+        boolean lowerBound = critical < warn;
         if (warn < 0 && critical < 0) {
             return;
         }
-        if (critical >= 0 && (tooFew ? stored <= critical : stored >= critical)) {
+        if (critical >= 0 && (lowerBound ? stored <= critical : stored >= critical)) {
             result.critical(text);
-        } else if (warn >= 0 && (tooFew ? stored <= warn : stored >= warn)) {
+        } else if (warn >= 0 && (lowerBound ? stored <= warn : stored >= warn)) {
             result.warn(text);
         } else {
             result.ok(text);

@@ -57,7 +57,7 @@ public final class CliSession {
     }
 
     /** Returns whether the session reproduces a CLI version from 2021 (the {@code docs} or {@code classic} style). */
-    public boolean isFirstGeneration() {
+    public boolean is2021Cli() {
         return style() == CliStyle.CLASSIC || style() == CliStyle.DOCS;
     }
 
@@ -296,7 +296,7 @@ public final class CliSession {
 
     /** Fails if the session is not interactive. The 2021 versions skip this check and prompt anyway. */
     public void requireInteractive() throws CommandException {
-        if (!isInteractive() && !isFirstGeneration()) {
+        if (!isInteractive() && !is2021Cli()) {
             throw CommandException.of(NO_TERMINAL);
         }
     }
@@ -305,6 +305,6 @@ public final class CliSession {
      * Converts an aborted prompt to a command error. Without a terminal, natscli 0.0.22 prompts anyway and reports EOF.
      */
     private CommandException promptFailure(Prompter.AbortedException e) {
-        return CommandException.of(isFirstGeneration() && !isInteractive() ? "EOF" : String.valueOf(e.getMessage()));
+        return CommandException.of(is2021Cli() && !isInteractive() ? "EOF" : String.valueOf(e.getMessage()));
     }
 }

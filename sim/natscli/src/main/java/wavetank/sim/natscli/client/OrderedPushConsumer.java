@@ -47,7 +47,7 @@ public final class OrderedPushConsumer {
     }
 
     private final CliSession session;
-    private final NatsGoClient library;
+    private final NatsGoClient natsGo;
     private final WatchOptions options;
     private final Listener listener;
     private String consumer;
@@ -59,9 +59,9 @@ public final class OrderedPushConsumer {
     private Runnable unsubscribe = () -> {};
     private Runnable cancelWatchdog = () -> {};
 
-    private OrderedPushConsumer(CliSession session, NatsGoClient library, WatchOptions options, Listener listener) {
+    private OrderedPushConsumer(CliSession session, NatsGoClient natsGo, WatchOptions options, Listener listener) {
         this.session = session;
-        this.library = library;
+        this.natsGo = natsGo;
         this.options = options;
         this.listener = listener;
         this.consumer = session.uniqueId(NAME_LENGTH);
@@ -69,15 +69,15 @@ public final class OrderedPushConsumer {
     }
 
     public static OrderedPushConsumer start(
-            CliSession session, NatsGoClient library, WatchOptions options, Listener listener) throws CommandException {
-        OrderedPushConsumer ordered = new OrderedPushConsumer(session, library, options, listener);
+            CliSession session, NatsGoClient natsGo, WatchOptions options, Listener listener) throws CommandException {
+        OrderedPushConsumer ordered = new OrderedPushConsumer(session, natsGo, options, listener);
         ordered.start();
         return ordered;
     }
 
     private void start() throws CommandException {
         unsubscribe = session.requireConnection().subscribe(inbox, "", this::onMessage);
-        ConsumerInfo created = library.createPushConsumer(options.stream(), consumer, config(options));
+        ConsumerInfo created = natsGo.createPushConsumer(options.stream(), consumer, config(options));
         caughtUp |= created.numPending() == 0;
         scheduleWatchdog();
     }
@@ -91,13 +91,13 @@ public final class OrderedPushConsumer {
     /** Delivers the existing messages, then deletes the consumer. */
     public void drainAndDelete() throws CommandException {
         drain();
-        library.deleteConsumer(options.stream(), consumer);
+        natsGo.deleteConsumer(options.stream(), consumer);
     }
 
     /** Like {@link #drainAndDelete}, but does not wait for the response to the delete request. */
     public void drainAndDeleteAsync() throws CommandException {
         drain();
-        library.sendWithoutWaiting("CONSUMER.DELETE." + options.stream() + "." + consumer, Payload.EMPTY);
+        natsGo.sendWithoutWaiting("CONSUMER.DELETE." + options.stream() + "." + consumer, Payload.EMPTY);
     }
 
     /**
@@ -196,9 +196,9 @@ public final class OrderedPushConsumer {
         unsubscribePrevious.run();
         String create = "CONSUMER.CREATE." + options.stream() + "." + consumer + "." + options.subject();
         WatchOptions remaining = lastStreamSeq == 0 ? options : options.startingAt(lastStreamSeq + 1);
-        library.sendWithoutWaiting(
+        natsGo.sendWithoutWaiting(
                 create, RequestWriter.natsGoLegacyConsumerCreate(options.stream(), config(remaining)));
-        library.sendWithoutWaiting("CONSUMER.DELETE." + options.stream() + "." + replaced, Payload.EMPTY);
+        natsGo.sendWithoutWaiting("CONSUMER.DELETE." + options.stream() + "." + replaced, Payload.EMPTY);
         scheduleWatchdog();
     }
 }

@@ -15,8 +15,8 @@ import wavetank.sim.natscli.format.ReportContext;
 
 /** Renderer of consumer information in the layouts of natscli 0.0.23 and v0.0.35. */
 final class ClassicConsumerInfoRenderer {
-    private static final int CONFIG_LABEL_END = 20;
-    private static final int STATE_LABEL_END = 25;
+    private static final int CONFIG_LABEL_WIDTH = 20;
+    private static final int STATE_LABEL_WIDTH = 25;
 
     private final ConsumerInfo info;
     private final ConsumerConfig config;
@@ -31,7 +31,7 @@ final class ClassicConsumerInfoRenderer {
     }
 
     String render(boolean stateOnly) {
-        FixedLabelBlock lines = new FixedLabelBlock(CONFIG_LABEL_END);
+        FixedLabelBlock lines = new FixedLabelBlock(CONFIG_LABEL_WIDTH);
         String title = stateOnly ? "State" : "Information";
         lines.line(title + " for Consumer " + info.streamName() + " > " + info.name() + " created "
                         + Humanize.rfc3339(info.created(), context.zone()))
@@ -40,7 +40,7 @@ final class ClassicConsumerInfoRenderer {
             addConfiguration(lines);
         }
         addCluster(lines);
-        addState(lines.labelWidth(STATE_LABEL_END));
+        addState(lines.labelWidth(STATE_LABEL_WIDTH));
         return lines.render();
     }
 

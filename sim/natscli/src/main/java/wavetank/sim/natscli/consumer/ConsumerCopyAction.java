@@ -70,7 +70,7 @@ final class ConsumerCopyAction {
         } else if (!filters.isEmpty()) {
             config.filterSubjects(filters);
         }
-        ConsumerEditAction.applyLimitFlags(config, args);
+        ConsumerEditAction.applySharedFlags(config, args);
         applyDeliveryFlags(config, args);
         return config.build();
     }

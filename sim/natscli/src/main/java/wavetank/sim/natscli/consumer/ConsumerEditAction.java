@@ -101,7 +101,7 @@ final class ConsumerEditAction {
             return ConfigFiles.readConsumerConfig(session);
         }
         ConsumerConfigBuilder config = old.toBuilder();
-        applyLimitFlags(config, args);
+        applySharedFlags(config, args);
         config.numReplicas(intOrDefault(args, "replicas", config.numReplicas()));
         List<String> filters = args.strings("filter");
         if (!filters.isEmpty()) {
@@ -115,7 +115,7 @@ final class ConsumerEditAction {
     }
 
     /** Applies the explicitly set flags that {@code consumer edit} and {@code consumer copy} share. */
-    static void applyLimitFlags(ConsumerConfigBuilder config, ParsedArgs args) throws CommandException {
+    static void applySharedFlags(ConsumerConfigBuilder config, ParsedArgs args) throws CommandException {
         config.description(args.isExplicit("description") ? args.string("description") : config.description());
         config.deliverSubject(args.isExplicit("target") ? args.string("target") : config.deliverSubject());
         config.headersOnly(args.isExplicit("headers-only") ? args.isTrue("headers-only") : config.headersOnly());

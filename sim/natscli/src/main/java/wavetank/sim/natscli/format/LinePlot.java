@@ -50,10 +50,10 @@ public final class LinePlot {
         double[] all = new double[width];
         double step = (double) (samples.length - 1) / (width - 1);
         for (int i = 0; i < width; i++) {
-            double at = i == width - 1 ? samples.length - 1 : i * step;
-            double before = samples[(int) Math.floor(at)];
-            double after = samples[(int) Math.ceil(at)];
-            all[i] = before + (after - before) * (at - Math.floor(at));
+            double position = i == width - 1 ? samples.length - 1 : i * step;
+            double before = samples[(int) Math.floor(position)];
+            double after = samples[(int) Math.ceil(position)];
+            all[i] = before + (after - before) * (position - Math.floor(position));
         }
         return all;
     }
@@ -88,8 +88,11 @@ public final class LinePlot {
             String text = String.join("", Arrays.copyOf(line, width)).stripTrailing();
             out.append(text.isEmpty() ? " " : text).append('\n');
         }
-        int before = offset + labelWidth - 1 + Math.max(0, (width - offset - caption.length()) / 2);
-        return out.append(" ".repeat(before)).append(caption).append('\n').toString();
+        int captionIndent = offset + labelWidth - 1 + Math.max(0, (width - offset - caption.length()) / 2);
+        return out.append(" ".repeat(captionIndent))
+                .append(caption)
+                .append('\n')
+                .toString();
     }
 
     /**

@@ -28,7 +28,7 @@ final class ModernTableRenderer {
         this.context = context;
         this.box = context.isTerminal() && context.scheme() == ColorScheme.DOUBLE ? BoxStyle.DOUBLE : BoxStyle.ROUNDED;
         this.widths = new int[table.columns()];
-        this.rightAligned = numberColumns(table);
+        this.rightAligned = numericColumns(table);
     }
 
     /** Renders a table, ending with a newline. */
@@ -39,7 +39,7 @@ final class ModernTableRenderer {
     }
 
     /** Returns, for each column, whether all its data cells are numeric. A column without data counts as numeric. */
-    static boolean[] numberColumns(TextTable table) {
+    static boolean[] numericColumns(TextTable table) {
         boolean[] numbers = new boolean[table.columns()];
         Arrays.fill(numbers, true);
         for (Row row : table.rows()) {

@@ -48,7 +48,7 @@ final class PlainTableRenderer {
 
     private static void markdownRule(StringBuilder out, TextTable table) {
         out.append('|');
-        for (boolean number : ModernTableRenderer.numberColumns(table)) {
+        for (boolean number : ModernTableRenderer.numericColumns(table)) {
             out.append(number ? " ---:|" : " --- |");
         }
         out.append('\n');

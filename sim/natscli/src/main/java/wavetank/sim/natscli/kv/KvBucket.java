@@ -49,15 +49,15 @@ public final class KvBucket {
             Map.of("MaxAge", Operation.PURGE, "Purge", Operation.PURGE, "Remove", Operation.DELETE);
 
     private final CliSession session;
-    private final NatsGoClient library;
+    private final NatsGoClient natsGo;
     private final String name;
     private final StreamInfo stream;
     private final String readPrefix;
     private final String writePrefix;
 
-    private KvBucket(CliSession session, NatsGoClient library, String name, StreamInfo stream) {
+    private KvBucket(CliSession session, NatsGoClient natsGo, String name, StreamInfo stream) {
         this.session = session;
-        this.library = library;
+        this.natsGo = natsGo;
         this.name = name;
         this.stream = stream;
         StreamSource origin = Objects.requireNonNullElse(stream.config().mirror(), StreamSource.of(streamName(name)));
@@ -71,12 +71,12 @@ public final class KvBucket {
     public static KvBucket open(CliSession session, String name) throws CommandException {
         session.connection();
         checkName(name);
-        NatsGoClient library = new NatsGoClient(session, new JsmClient(session));
-        StreamInfo stream = library.findStreamInfo(streamName(name)).orElseThrow(() -> CommandException.of(NOT_FOUND));
+        NatsGoClient natsGo = new NatsGoClient(session, new JsmClient(session));
+        StreamInfo stream = natsGo.findStreamInfo(streamName(name)).orElseThrow(() -> CommandException.of(NOT_FOUND));
         if (stream.config().maxMsgsPerSubject() < 1) {
             throw CommandException.of("nats: bucket not valid key-value store");
         }
-        return new KvBucket(session, library, name, stream);
+        return new KvBucket(session, natsGo, name, stream);
     }
 
     static void checkName(String bucket) throws CommandException {
@@ -106,8 +106,8 @@ public final class KvBucket {
         return stream;
     }
 
-    public NatsGoClient library() {
-        return library;
+    public NatsGoClient natsGo() {
+        return natsGo;
     }
 
     // ---- reading
@@ -121,8 +121,8 @@ public final class KvBucket {
         checkKey(key);
         StreamConfig config = stream.config();
         Optional<ApiResponse.StoredMessage> message = config.allowDirect()
-                ? library.findMessageDirect(config.name(), revision, readPrefix + key)
-                : library.findMessage(config.name(), revision, readPrefix + key);
+                ? natsGo.findMessageDirect(config.name(), revision, readPrefix + key)
+                : natsGo.findMessage(config.name(), revision, readPrefix + key);
         return message.filter(found -> found.subject().equals(readPrefix + key))
                 .map(found -> entry(found.subject(), found.seq(), found.headers(), found.data(), found.time()));
     }
@@ -153,7 +153,7 @@ public final class KvBucket {
             throws CommandException {
         return OrderedPushConsumer.start(
                 session,
-                library,
+                natsGo,
                 options,
                 (message, delivery) -> listener.accept(entry(
                         message.subject(),
@@ -188,7 +188,7 @@ public final class KvBucket {
      */
     void create(String key, Payload value, String ttl) throws CommandException {
         checkKey(key);
-        Optional<ApiError> error = library.publish(writePrefix + key, withTtl(expectedRevisionHeader(0), ttl), value);
+        Optional<ApiError> error = natsGo.publish(writePrefix + key, withTtl(expectedRevisionHeader(0), ttl), value);
         if (error.isEmpty()) {
             return;
         }
@@ -224,7 +224,7 @@ public final class KvBucket {
 
     private void publish(String key, Headers headers, Payload value) throws CommandException {
         checkKey(key);
-        Optional<ApiError> error = library.publish(writePrefix + key, headers, value);
+        Optional<ApiError> error = natsGo.publish(writePrefix + key, headers, value);
         if (error.isPresent()) {
             throw publishError(error.get(), "");
         }

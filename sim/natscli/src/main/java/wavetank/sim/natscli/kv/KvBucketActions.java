@@ -24,19 +24,19 @@ public final class KvBucketActions {
     static int add(CliSession session) throws CommandException {
         String name = session.args().argument("bucket");
         KvBucketFlags flags = KvBucketFlags.parse(session.args());
-        NatsGoClient library = library(session);
+        NatsGoClient natsGo = connectNatsGo(session);
         KvBucket.checkName(name);
         StreamConfig config = flags.toNewConfig(name);
-        checkAccount(library, config);
-        Optional<ApiError> error = library.createStream(config);
+        checkAccount(natsGo, config);
+        Optional<ApiError> error = natsGo.createStream(config);
         if (error.isPresent()) {
             if (error.get().errCode() == STREAM_NAME_IN_USE) {
                 // nats.go fetches the stream to see whether it differs only in defaults of older library versions.
-                library.streamInfo(config.name());
+                natsGo.streamInfo(config.name());
             }
             throw createError(name, error.get());
         }
-        return show(session, library.streamInfo(config.name()));
+        return show(session, natsGo.streamInfo(config.name()));
     }
 
     /** Converts a stream creation error as nats.go does, which has its own message for a name in use. */
@@ -50,22 +50,22 @@ public final class KvBucketActions {
     }
 
     /** Requests the account information as many times as nats.go does. */
-    private static void checkAccount(NatsGoClient library, StreamConfig config) throws CommandException {
-        library.checkAccount();
+    private static void checkAccount(NatsGoClient natsGo, StreamConfig config) throws CommandException {
+        natsGo.checkAccount();
         if (KvBucketFlags.hasMarkers(config)) {
-            library.checkAccount();
+            natsGo.checkAccount();
         }
     }
 
     static int edit(CliSession session) throws CommandException {
         KvBucketFlags flags = KvBucketFlags.parse(session.args());
         KvBucket bucket = KvBucket.open(session, session.args().argument("bucket"));
-        NatsGoClient library = bucket.library();
+        NatsGoClient natsGo = bucket.natsGo();
         String stream = KvBucket.streamName(bucket.name());
-        StreamConfig config = flags.toEditedConfig(library.streamInfo(stream).config(), bucket.name());
-        checkAccount(library, config);
-        library.updateStream(config);
-        return show(session, library.streamInfo(stream));
+        StreamConfig config = flags.toEditedConfig(natsGo.streamInfo(stream).config(), bucket.name());
+        checkAccount(natsGo, config);
+        natsGo.updateStream(config);
+        return show(session, natsGo.streamInfo(stream));
     }
 
     static int info(CliSession session) throws CommandException {
@@ -74,7 +74,7 @@ public final class KvBucketActions {
                 ? promptForBucket(session, KvBucket::isBucket, KvBucket::withoutPrefix, "no KV buckets found")
                 : argument;
         KvBucket bucket = KvBucket.open(session, name);
-        return show(session, bucket.library().streamInfo(KvBucket.streamName(bucket.name())));
+        return show(session, bucket.natsGo().streamInfo(KvBucket.streamName(bucket.name())));
     }
 
     /**
@@ -133,9 +133,9 @@ public final class KvBucketActions {
         if (!confirmUnlessForced(session, "Delete bucket " + name + "?", "Skipping delete")) {
             return 0;
         }
-        NatsGoClient library = library(session);
+        NatsGoClient natsGo = connectNatsGo(session);
         KvBucket.checkName(name);
-        if (!library.deleteStream(KvBucket.streamName(name))) {
+        if (!natsGo.deleteStream(KvBucket.streamName(name))) {
             throw CommandException.of("nats: bucket not found: " + name + "\n"
                     + CommandException.fromClientLibrary(NatsGoClient.NO_STREAM).message());
         }
@@ -163,14 +163,14 @@ public final class KvBucketActions {
         for (KvEntry entry : bucket.readAll(bucket.watchOptions(">", DeliverPolicy.LAST_PER_SUBJECT))) {
             if (!entry.hasValue()) {
                 boolean isOld = entry.created().isBefore(session.now().minusSeconds(MARKER_RETENTION_MINUTES * 60));
-                bucket.library()
+                bucket.natsGo()
                         .purge(KvBucket.streamName(bucket.name()), bucket.subjectFilter(entry.key()), isOld ? 0 : 1);
             }
         }
         return 0;
     }
 
-    private static NatsGoClient library(CliSession session) throws CommandException {
+    private static NatsGoClient connectNatsGo(CliSession session) throws CommandException {
         session.connection();
         return new NatsGoClient(session, new JsmClient(session));
     }

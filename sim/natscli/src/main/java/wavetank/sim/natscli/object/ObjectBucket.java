@@ -42,13 +42,13 @@ final class ObjectBucket {
     record Entry(ObjectInfo object, Instant modified) {}
 
     private final CliSession session;
-    private final NatsGoClient library;
+    private final NatsGoClient natsGo;
     private final String name;
     private final String stream;
 
-    private ObjectBucket(CliSession session, NatsGoClient library, String name) {
+    private ObjectBucket(CliSession session, NatsGoClient natsGo, String name) {
         this.session = session;
-        this.library = library;
+        this.natsGo = natsGo;
         this.name = name;
         this.stream = streamName(name);
     }
@@ -56,11 +56,11 @@ final class ObjectBucket {
     static ObjectBucket open(CliSession session, String name) throws CommandException {
         session.connection();
         checkName(name);
-        NatsGoClient library = new NatsGoClient(session, new JsmClient(session));
-        if (library.findStreamInfo(streamName(name)).isEmpty()) {
+        NatsGoClient natsGo = new NatsGoClient(session, new JsmClient(session));
+        if (natsGo.findStreamInfo(streamName(name)).isEmpty()) {
             throw CommandException.of(KvBucket.NOT_FOUND);
         }
-        return new ObjectBucket(session, library, name);
+        return new ObjectBucket(session, natsGo, name);
     }
 
     static void checkName(String store) throws CommandException {
@@ -99,20 +99,20 @@ final class ObjectBucket {
         return name;
     }
 
-    NatsGoClient library() {
-        return library;
+    NatsGoClient natsGo() {
+        return natsGo;
     }
 
     /** Requests the current information of the backing stream. */
     StreamInfo streamInfo() throws CommandException {
-        return library.streamInfo(stream);
+        return natsGo.streamInfo(stream);
     }
 
     // ---- reading
 
     /** Returns an object's metadata, even if the object is deleted; empty if it never existed. */
     Optional<Entry> find(String object) throws CommandException {
-        Optional<ApiResponse.StoredMessage> message = library.findMessageDirect(stream, 0, metadataSubject(object));
+        Optional<ApiResponse.StoredMessage> message = natsGo.findMessageDirect(stream, 0, metadataSubject(object));
         return message.isEmpty()
                 ? Optional.empty()
                 : Optional.of(parseEntry(message.get().data(), message.get().time()));
@@ -146,7 +146,7 @@ final class ObjectBucket {
                 new OrderedPushConsumer.WatchOptions(stream, chunkSubject(name, object.id()), DeliverPolicy.ALL);
         return OrderedPushConsumer.start(
                 session,
-                library,
+                natsGo,
                 options,
                 (message, delivery) -> chunks.accept(message.payload().toBytes()));
     }
@@ -154,10 +154,10 @@ final class ObjectBucket {
     /** Watches for object changes, starting with the existing objects. */
     OrderedPushConsumer watch(DeliverPolicy deliverPolicy, Consumer<Entry> listener) throws CommandException {
         String metadataSubjects = "$O." + name + ".M.>";
-        library.findMessageDirect(stream, 0, metadataSubjects);
+        natsGo.findMessageDirect(stream, 0, metadataSubjects);
         return OrderedPushConsumer.start(
                 session,
-                library,
+                natsGo,
                 new OrderedPushConsumer.WatchOptions(stream, metadataSubjects, deliverPolicy),
                 (message, delivery) -> {
                     try {
@@ -187,7 +187,7 @@ final class ObjectBucket {
         List<Payload> chunks = splitIntoChunks(content, (int) template.chunkSize());
         Optional<ApiError> error = Optional.empty();
         for (Payload chunk : chunks) {
-            error = firstError(error, library.publish(chunkSubject(name, id), Headers.NONE, chunk));
+            error = firstError(error, natsGo.publish(chunkSubject(name, id), Headers.NONE, chunk));
         }
         ObjectInfo stored = new ObjectInfo(
                 name,
@@ -202,13 +202,13 @@ final class ObjectBucket {
                 false);
         error = firstError(error, publishMetadata(stored));
         if (error.isPresent()) {
-            library.sendWithoutWaiting(
+            natsGo.sendWithoutWaiting(
                     "STREAM.PURGE." + stream,
                     RequestWriter.write(new ApiRequest.StreamPurge(0, chunkSubject(name, id), 0)));
             throw CommandException.fromClientLibrary(error.get());
         }
         if (existing.isPresent() && !existing.get().object().deleted()) {
-            library.purge(stream, chunkSubject(name, existing.get().object().id()), 0);
+            natsGo.purge(stream, chunkSubject(name, existing.get().object().id()), 0);
         }
         return stored;
     }
@@ -218,7 +218,7 @@ final class ObjectBucket {
     }
 
     private Optional<ApiError> publishMetadata(ObjectInfo object) throws CommandException {
-        return library.publish(metadataSubject(object.name()), Headers.of("Nats-Rollup", "sub"), object.write());
+        return natsGo.publish(metadataSubject(object.name()), Headers.of("Nats-Rollup", "sub"), object.write());
     }
 
     private static List<Payload> splitIntoChunks(byte[] content, int size) {
@@ -243,6 +243,6 @@ final class ObjectBucket {
         if (error.isPresent()) {
             throw CommandException.fromClientLibrary(error.get());
         }
-        library.purge(stream, chunkSubject(name, stored.id()), 0);
+        natsGo.purge(stream, chunkSubject(name, stored.id()), 0);
     }
 }

@@ -31,18 +31,18 @@ final class ObjectBucketActions {
         long maxBytes = maxBytes(args);
         session.connection();
         ObjectBucket.checkName(name);
-        NatsGoClient library = new NatsGoClient(session, new JsmClient(session));
+        NatsGoClient natsGo = new NatsGoClient(session, new JsmClient(session));
         StreamConfigBuilder config = baseConfig(name)
                 .maxBytes(maxBytes)
                 .storage(args.string("storage").startsWith("m") ? Storage.MEMORY : Storage.FILE)
                 .numReplicas((int) args.number("replicas"))
                 .placement(Placement.NONE);
         applyFlags(config, args);
-        Optional<ApiError> error = library.createStream(config.build());
+        Optional<ApiError> error = natsGo.createStream(config.build());
         if (error.isPresent()) {
             throw KvBucketActions.createError(name, error.get());
         }
-        return show(session, library.streamInfo(ObjectBucket.streamName(name)));
+        return show(session, natsGo.streamInfo(ObjectBucket.streamName(name)));
     }
 
     static int edit(CliSession session) throws CommandException {
@@ -60,7 +60,7 @@ final class ObjectBucketActions {
                 .maxBytes(args.isExplicit("max-bucket-size") ? maxBytes : before.maxBytes())
                 .numReplicas(args.isExplicit("replicas") ? (int) args.number("replicas") : before.numReplicas());
         applyFlags(config, args);
-        store.library().updateStream(config.build());
+        store.natsGo().updateStream(config.build());
         return show(session, store.streamInfo());
     }
 
@@ -142,7 +142,7 @@ final class ObjectBucketActions {
                 session, "Delete bucket " + name + " and all its files?", "Skipping delete")) {
             return 0;
         }
-        store.library().deleteStream(ObjectBucket.streamName(store.name()));
+        store.natsGo().deleteStream(ObjectBucket.streamName(store.name()));
         return 0;
     }
 
@@ -155,7 +155,7 @@ final class ObjectBucketActions {
         }
         ObjectBucket store = ObjectBucket.open(session, name);
         StreamConfigBuilder config = store.streamInfo().config().toBuilder().sealed(true);
-        store.library().updateStream(config.build());
+        store.natsGo().updateStream(config.build());
         session.printLine(name + " has been sealed");
         return show(session, store.streamInfo());
     }

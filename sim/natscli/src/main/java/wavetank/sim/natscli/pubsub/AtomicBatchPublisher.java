@@ -51,10 +51,10 @@ final class AtomicBatchPublisher {
         if (messages.isEmpty()) {
             throw CommandException.of("no messages to publish");
         }
-        NatsGoClient library = new NatsGoClient(session, api);
+        NatsGoClient natsGo = new NatsGoClient(session, api);
         String subject = args.argument("subject");
-        String stream = library.streamNameBySubject(subject);
-        if (!library.streamInfo(stream).config().allowAtomic()) {
+        String stream = natsGo.streamNameBySubject(subject);
+        if (!natsGo.streamInfo(stream).config().allowAtomic()) {
             throw CommandException.of(
                     "atomic publishing is not allowed for stream " + stream + " with subject " + subject);
         }

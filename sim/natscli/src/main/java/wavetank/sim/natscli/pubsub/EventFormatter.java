@@ -64,11 +64,12 @@ final class EventFormatter {
             case "consumer_pause" ->
                 "[Consumer Pause] Consumer: " + consumer + " Paused: " + e.bool("paused")
                         + (e.bool("paused") ? " until " + Humanize.goTime(e.time("pause_until")) : "");
-            case "max_deliver" -> "[JS Max Deliveries] " + message(e);
-            case "nak" -> "[JS Delivery NAKed] " + message(e);
-            case "terminated" -> "[JS Delivery Terminated] " + message(e) + wrapIfNotEmpty(": ", e.string("reason"));
-            case "server_removed" -> "[Server Removed] " + server(e) + " was removed";
-            case "server_out_of_space" -> "[Out of Space] " + server(e) + " ran out of disk space";
+            case "max_deliver" -> "[JS Max Deliveries] " + describeMessage(e);
+            case "nak" -> "[JS Delivery NAKed] " + describeMessage(e);
+            case "terminated" ->
+                "[JS Delivery Terminated] " + describeMessage(e) + wrapIfNotEmpty(": ", e.string("reason"));
+            case "server_removed" -> "[Server Removed] " + describeServer(e) + " was removed";
+            case "server_out_of_space" -> "[Out of Space] " + describeServer(e) + " ran out of disk space";
             case "api_limit_reached" ->
                 "[JS API Limit] " + e.string("server") + " "
                         + (e.string("domain").isEmpty() ? "" : "in domain " + e.string("domain") + " ") + "discarded "
@@ -76,8 +77,8 @@ final class EventFormatter {
             case "api_audit" ->
                 "[JS API] " + e.string("subject") + wrapIfNotEmpty(" ", e.string("client", "user"), " @")
                         + wrapIfNotEmpty(" ", e.string("client", "acc"));
-            case "client_connect" -> "[Connection] " + client(e);
-            case "client_disconnect" -> "[Disconnection] " + client(e) + ": " + e.string("reason");
+            case "client_connect" -> "[Connection] " + describeClient(e);
+            case "client_disconnect" -> "[Disconnection] " + describeClient(e) + ": " + e.string("reason");
             default -> "";
         };
     }
@@ -93,17 +94,17 @@ final class EventFormatter {
         return action.isEmpty() ? "" : action.substring(0, 1).toUpperCase(Locale.ROOT) + action.substring(1);
     }
 
-    private static String message(EventMessage e) {
+    private static String describeMessage(EventMessage e) {
         return e.string("stream") + " (" + e.number("stream_seq") + ") > " + e.string("consumer") + ": "
                 + e.number("deliveries") + " deliveries";
     }
 
-    private static String server(EventMessage e) {
+    private static String describeServer(EventMessage e) {
         return e.string("server") + " (" + e.string("server_id") + ")"
                 + wrapIfNotEmpty(" in cluster ", e.string("cluster"));
     }
 
-    private static String client(EventMessage e) {
+    private static String describeClient(EventMessage e) {
         return wrapIfNotEmpty("user: ", e.string("client", "user")) + " cid: " + e.number("client", "id")
                 + " in account " + e.string("client", "acc");
     }
@@ -237,7 +238,7 @@ final class EventFormatter {
                 .row("Host", e.string("client", "host"))
                 .row("ID", Long.toString(e.number("client", "id")))
                 .rowIfNotEmpty("Name", e.string("client", "name"))
-                .row("Library Version", library(e))
+                .row("Library Version", formatClientLibrary(e))
                 .line("")
                 .line("    Request:")
                 .line("")
@@ -248,7 +249,7 @@ final class EventFormatter {
         return lines.render() + PAD + e.string("response").replace("\n", "\n" + PAD);
     }
 
-    private static String library(EventMessage e) {
+    private static String formatClientLibrary(EventMessage e) {
         String language = e.string("client", "lang");
         return e.string("client", "ver") + "  Language: " + (language.isEmpty() ? "Unknown" : language);
     }
@@ -290,7 +291,7 @@ final class EventFormatter {
                 .rowIfNotEmpty("User", e.string("client", "user"))
                 .rowIfNotEmpty("Name", e.string("client", "name"))
                 .row("Account", e.string("client", "acc"))
-                .row("Library Version", library(e))
+                .row("Library Version", formatClientLibrary(e))
                 .rowIfNotEmpty("Host", e.string("client", "host"))
                 .rowIfNotEmpty("Client Kind", e.string("client", "kind"))
                 .rowIfNotEmpty("Client Type", e.string("client", "client_type"));

@@ -33,7 +33,7 @@ final class StreamSubscriber {
     private final CliSession session;
     private final ParsedArgs args;
     private final JsmClient api;
-    private final NatsGoClient library;
+    private final NatsGoClient natsGo;
     private final SubscribeAction.SubscribeOptions options;
     private final StreamInfo stream;
     private final String name;
@@ -46,7 +46,7 @@ final class StreamSubscriber {
         this.session = session;
         this.args = session.args();
         this.api = new JsmClient(session);
-        this.library = new NatsGoClient(session, api);
+        this.natsGo = new NatsGoClient(session, api);
         this.options = options;
         this.stream = options.stream().orElseThrow();
         this.name = stream.config().name();
@@ -82,7 +82,7 @@ final class StreamSubscriber {
         String durable = args.string("durable");
         if (durable.isEmpty()) {
             try {
-                attach(library.createConsumer(name, session.uniqueId(NAME_LENGTH), config, "create"));
+                attach(natsGo.createConsumer(name, session.uniqueId(NAME_LENGTH), config, "create"));
             } catch (CommandException e) {
                 throw CommandException.of("failed to create consumer: " + e.message());
             }
@@ -96,11 +96,11 @@ final class StreamSubscriber {
     }
 
     private ConsumerInfo findOrCreateDurable(String durable, ConsumerConfig config) throws CommandException {
-        Optional<ConsumerInfo> existing = library.findConsumer(name, durable);
+        Optional<ConsumerInfo> existing = natsGo.findConsumer(name, durable);
         if (existing.isEmpty()) {
             ConsumerConfigBuilder builder = config.toBuilder().name(durable);
             try {
-                library.createConsumer(name, durable, builder.build(), "create");
+                natsGo.createConsumer(name, durable, builder.build(), "create");
             } catch (CommandException e) {
                 throw CommandException.of(
                         "failed to create durable consumer " + GoText.quote(durable) + ": " + e.message());
@@ -123,7 +123,7 @@ final class StreamSubscriber {
     }
 
     private ConsumerInfo requireConsumer(String durable) throws CommandException {
-        return library.findConsumer(name, durable)
+        return natsGo.findConsumer(name, durable)
                 .orElseThrow(() -> CommandException.of("error fetching consumer info: nats: consumer not found"));
     }
 
@@ -207,7 +207,7 @@ final class StreamSubscriber {
                 session,
                 api,
                 name,
-                startPosition(prefix, library.streamInfo(name)),
+                startPosition(prefix, natsGo.streamInfo(name)),
                 message -> {
                     received++;
                     subscription.onDirectMessage(message);

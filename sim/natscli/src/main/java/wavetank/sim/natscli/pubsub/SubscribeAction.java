@@ -200,13 +200,13 @@ public final class SubscribeAction {
     private static SubscribeOptions streamOptions(CliSession session, List<String> subjects) throws CommandException {
         ParsedArgs args = session.args();
         JsmClient api = new JsmClient(session);
-        NatsGoClient library = new NatsGoClient(session, api);
+        NatsGoClient natsGo = new NatsGoClient(session, api);
         String name = args.string("stream");
         if (name.isEmpty()) {
-            name = library.findStreamBySubject(subjects.get(0))
+            name = natsGo.findStreamBySubject(subjects.get(0))
                     .orElseThrow(() -> CommandException.of("no stream found with subject: " + subjects.get(0)));
         }
-        StreamInfo stream = library.streamInfo(name);
+        StreamInfo stream = natsGo.streamInfo(name);
         boolean durable = !args.string("durable").isEmpty();
         if (args.isTrue("direct") && durable) {
             throw CommandException.of("cannot use direct get when a durable name is supplied");

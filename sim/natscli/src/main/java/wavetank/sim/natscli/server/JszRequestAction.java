@@ -13,7 +13,7 @@ import wavetank.sim.natscli.client.SystemClient;
 /** Implementation of {@code server request jetstream}: prints each server's raw JSZ response on one line. */
 final class JszRequestAction {
     /** natscli 0.0.22 prints the responses as indented JSON. */
-    private static final int FIRST_GENERATION_INDENT = 3;
+    private static final int LEGACY_JSON_INDENT = 3;
 
     private JszRequestAction() {}
 
@@ -36,7 +36,7 @@ final class JszRequestAction {
     }
 
     private static String formatResponse(CliSession session, String json) {
-        return session.isFirstGeneration() ? GoText.indent(json, FIRST_GENERATION_INDENT) : json;
+        return session.is2021Cli() ? GoText.indent(json, LEGACY_JSON_INDENT) : json;
     }
 
     private static JszOptions options(ParsedArgs args) {

@@ -19,7 +19,7 @@ import wavetank.sim.natscli.format.ReportContext;
 
 /** Renderer of stream information in the layouts of natscli 0.0.23 and v0.0.35. */
 final class ClassicStreamInfoRenderer {
-    private static final int LABEL_END = 21;
+    private static final int LABEL_WIDTH = 21;
 
     private final StreamInfo info;
     private final StreamConfig config;
@@ -34,7 +34,7 @@ final class ClassicStreamInfoRenderer {
     }
 
     String render(boolean stateOnly) {
-        FixedLabelBlock lines = new FixedLabelBlock(LABEL_END);
+        FixedLabelBlock lines = new FixedLabelBlock(LABEL_WIDTH);
         String title = stateOnly ? "State" : "Information";
         lines.line(title + " for Stream " + config.name() + " created " + created())
                 .line("");
@@ -203,7 +203,7 @@ final class ClassicStreamInfoRenderer {
             List<String> alternates = ModernStreamInfoRenderer.formatAlternates(info.alternates());
             for (String alternate : alternates) {
                 if (label.isEmpty()) {
-                    lines.line(" ".repeat(LABEL_END + 2) + alternate);
+                    lines.line(" ".repeat(LABEL_WIDTH + 2) + alternate);
                 } else {
                     lines.row(label, alternate);
                 }

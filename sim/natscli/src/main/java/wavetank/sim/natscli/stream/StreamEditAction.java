@@ -44,7 +44,7 @@ final class StreamEditAction {
         List<String> differences = ConfigEditDiff.between(old, changed);
         if (differences.isEmpty()) {
             if (!args.isTrue("dry-run")) {
-                session.print("No difference in configuration" + (session.isFirstGeneration() ? "" : "\n"));
+                session.print("No difference in configuration" + (session.is2021Cli() ? "" : "\n"));
             }
             return 0;
         }

@@ -20,7 +20,7 @@ final class TextTableTest {
     private static final ReportContext CLASSIC = ReportContext.of(CliStyle.CLASSIC);
 
     @Test
-    void modernAlignsNumbersRightAndPutsTheOddSpaceLeftOfTheTitle() {
+    void modernStyleRightAlignsNumbersAndPadsTitleOnTheLeft() {
         TextTable table = TextTable.titled("Title")
                 .header("Head1", "Number")
                 .row("a", 1)
@@ -46,7 +46,7 @@ final class TextTableTest {
     }
 
     @Test
-    void classicAlignsAllLeftAndPutsTheOddSpaceRightOfTheTitle() {
+    void classicStyleLeftAlignsCellsAndPadsTitleOnTheRight() {
         TextTable table =
                 TextTable.titled("Title").header("Head1", "Number").row("a", 1).footer("total", 23);
         assertThat(table.render(CLASSIC))
@@ -129,7 +129,7 @@ final class TextTableTest {
     }
 
     @Test
-    void schemesShowOnTerminalsOnly() {
+    void colorSchemesApplyOnlyOnTerminals() {
         TextTable table = TextTable.titled("").row("a");
         assertThat(table.render(MODERN.with(ColorScheme.RED))).isEqualTo(table.render(MODERN));
         assertThat(table.render(MODERN.with(ColorScheme.RED).onTerminal(80, true)))
