@@ -1,11 +1,11 @@
 #!/usr/bin/env python3
 """Sends the requests in a TSV file to real servers and records their responses in the same file.
 
-    capture.py sim/testdata/run/captured/reads.tsv          # three servers
-    capture.py alone sim/testdata/run/captured/alone.tsv    # one standalone server
+    capture.py sim/testdata/run/captured/reads.tsv               # three servers
+    capture.py alone sim/testdata/run/captured/standalone.tsv    # one standalone server
 
 Each line has four tab-separated fields: subject, headers ("A: b|C: d"), body and response. The response is overwritten.
-A line "pass<tab>ms" waits. A subject of the form "subject@id.flow.gap.sequence.operation" sends a message of a fast
+A line "wait<tab>ms" waits. A subject of the form "subject@id.flow.gap.sequence.operation" sends a message of a fast
 batch; its response is everything received between the previous message and 0.3 s after this one. Values that depend
 on timing are removed, as in StreamSettingsTest. Three placeholders stand for a response: "fine" (consumer created),
 "nobody" (no responders) and "silence" (timeout).
@@ -48,7 +48,7 @@ def normalize(response):
     if "error" in response:
         return response["error"]
     if kind.endswith("consumer_create_response"):
-        return "fine"
+        return "ok"
     if kind.endswith("stream_info_response"):
         return without_timestamps(response["state"])
     if kind.endswith(("consumer_reset_response", "consumer_info_response")):
@@ -84,7 +84,7 @@ class FastBatchPublisher:
 
 async def send(client, batches, line):
     parts = line.split("\t")
-    if parts[0] == "pass":
+    if parts[0] == "wait":
         await asyncio.sleep(int(parts[1]) / 1000)
         return line
     subject, headers, body = parts[:3]
@@ -94,7 +94,7 @@ async def send(client, batches, line):
     try:
         reply = await client.request(subject, body.encode(), timeout=5, headers=fields)
     except nats.errors.NoRespondersError:
-        return "\t".join([subject, headers, body, "nobody"])
+        return "\t".join([subject, headers, body, "no responders"])
     except nats.errors.TimeoutError:
         return "\t".join([subject, headers, body, "silence"])
     result = normalize(json.loads(reply.data))

@@ -8,12 +8,12 @@ public final class ComparisonTable {
 
     /** Returns the two header lines. */
     public static String header() {
-        return line("", "", "", "wave-", "", "", "", "", "", "", "real", "", "", "ratio", "", "")
+        return line("", "", "", "sim", "", "", "", "", "", "", "real", "", "", "ratio", "", "")
                 + line(
                         "name",
                         "interval (ms)",
-                        "machine",
-                        "tank",
+                        "load",
+                        "n",
                         "min",
                         "p25",
                         "median",

@@ -29,7 +29,7 @@ import wavetank.sim.json.ResponseReader;
 /**
  * Checks how the reported status of an unavailable peer changes over time. The server is killed, stopped or paused at 0
  * s and returns at 20 s, while a message is published every 50 ms and the status is polled every 100 ms. The real
- * series are in {@code evolution}, filtered to that server.
+ * series, filtered to that server, are the CSV resources in {@code conformance/evolution}.
  */
 final class PeerStatusEvolutionTest {
     /** Tolerance in ms: one heartbeat period plus one polling interval. */

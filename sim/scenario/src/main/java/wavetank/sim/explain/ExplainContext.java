@@ -12,7 +12,10 @@ import wavetank.sim.cluster.SimCluster;
 import wavetank.sim.cluster.SimServer;
 import wavetank.sim.scenario.GroupRef;
 
-/** A read-only view of a simulation at one instant, used to build explanations. Times are cluster time in µs. */
+/**
+ * A read-only view of a simulation at one instant, used to build explanations. Times are in virtual µs since the
+ * cluster was created ("cluster time").
+ */
 public interface ExplainContext {
     SimCluster cluster();
 
@@ -22,7 +25,7 @@ public interface ExplainContext {
     /** Returns the streams of all accounts. */
     List<StreamAssignment> streams();
 
-    /** Converts cluster time to time since t0. */
+    /** Converts cluster time to µs since t0, the end of setup. */
     long sinceStart(long clusterTime);
 
     /** Returns the meta group and the groups of all assigned streams and consumers. */

@@ -41,7 +41,7 @@ final class LeaderExplainer {
         if (context.peers(group).size() == 1 && !(group instanceof GroupRef.Meta)) {
             explainSingleReplica(group);
         } else if (leader == null) {
-            Optional<Election> ongoing = recorder.flatMap(w -> w.ongoingElection(raft));
+            Optional<Election> ongoing = recorder.flatMap(elections -> elections.ongoingElection(raft));
             lines.add(TextLayout.justify(
                             group.text() + ": no leader" + raftGroupSuffix(raft, group),
                             ongoing.filter(o -> o.lostAt() >= 0)
@@ -57,7 +57,7 @@ final class LeaderExplainer {
                         + " required peers available (see: explain quorum " + group.text() + ")");
             }
         } else {
-            explainLeader(group, raft, leader, recorder.flatMap(w -> w.lastElection(raft)));
+            explainLeader(group, raft, leader, recorder.flatMap(elections -> elections.lastElection(raft)));
         }
         return new Explanation(lines, facts);
     }

@@ -62,7 +62,7 @@ final class PeerRemoveExplainer {
         } else if (words.size() == 3 && words.get(0).equals("stream")) {
             explainStreamPeerRemoval(explainer.resolveStream(words.get(1)), explainer.resolveServer(words.get(2)));
         } else {
-            throw new InvalidQuestionException("'peer-remove' requires SERVER or: stream STREAM SERVER");
+            throw new InvalidQuestionException("'peer-remove' requires either SERVER or 'stream STREAM SERVER'");
         }
         lines.add("This was a dry run; the cluster is unchanged.");
         return new Explanation(lines, facts);

@@ -262,7 +262,7 @@ final class PlacementExplainer {
             String verdict = peer == leader ? "leader" : "peer";
             String reason = peer == leader && isHypothetical ? "preferred initial leader" : "";
             if (rejections.containsKey(peer)) {
-                reason = "would be refused now: " + rejections.get(peer);
+                reason = "would be rejected now: " + rejections.get(peer);
             }
             addRow(rows, servers, views, peer, Integer.toString(rank++), verdict, reason);
         }

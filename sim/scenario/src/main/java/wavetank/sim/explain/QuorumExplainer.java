@@ -156,7 +156,7 @@ final class QuorumExplainer {
                     .map(SimServer::name)
                     .toList();
             String since = context.elections()
-                    .map(w -> w.changedAt(peer.index()))
+                    .map(recorder -> recorder.changedAt(peer.index()))
                     .filter(at -> at >= 0 && !isResponsive(peer))
                     .map(at -> " since " + TextLayout.formatClock(context.sinceStart(at)))
                     .orElse("");

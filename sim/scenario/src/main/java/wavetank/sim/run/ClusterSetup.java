@@ -37,8 +37,9 @@ import wavetank.sim.scenario.SourceLocation;
 import wavetank.sim.scenario.StreamSpec;
 
 /**
- * Brings a cluster to t0. It starts all servers, creates streams and consumers through the API, moves leaders to the
- * requested servers, and waits until all replicas are current.
+ * Sets up the cluster of a scenario, up to the time t0 at which the timeline starts. It starts all servers, creates
+ * streams and consumers through the API, moves leaders to the requested servers, and waits until all replicas are
+ * current.
  */
 final class ClusterSetup {
     /** Time limit for each setup step. */

@@ -14,7 +14,7 @@ import wavetank.sim.scenario.file.ScenarioReader;
 class ExplainerTest {
     private static final String FIVE =
             """
-            scenario: five
+            scenario: five servers
             servers: [{name: n1, tags: [ssd]}, n2, n3, n4, {name: n5, max_file: 1MiB}]
             meta leader: n4
             streams:
@@ -35,7 +35,7 @@ class ExplainerTest {
 
     private void execute(String... lines) {
         for (String line : lines) {
-            run.execute(run.parseLine("typed", 1, line).entry());
+            run.execute(run.parseLine("test", 1, line).entry());
         }
     }
 
@@ -236,7 +236,7 @@ class ExplainerTest {
         assertRejected("unknown question 'why'", "why");
         assertRejected("'leader' requires a group: a stream, 'STREAM > CONSUMER' or meta", "leader");
         assertRejected("unknown stream 'ODERS' (did you mean 'ORDERS'?)", "placement", "ODERS");
-        assertRejected("unknown consumer 'ORDERS > NEU' (did you mean 'ORDERS > NEW'?)", "leader", "ORDERS > NEU");
+        assertRejected("unknown consumer 'ORDERS > NEX' (did you mean 'ORDERS > NEW'?)", "leader", "ORDERS > NEX");
         assertRejected("n4 has no replica of ORDERS (peers: n1, n2, n3)", "lag", "ORDERS", "n4");
         assertRejected("invalid --replicas '9': expected 1 to 5", "placement", "--replicas", "9");
         assertRejected("unknown server 'n9'", "peer-remove", "n9");

@@ -40,8 +40,8 @@ class PlacementPredictionTest {
 
         RandomTopology(long seed) {
             random = new java.util.SplittableRandom(seed);
-            StringBuilder text =
-                    new StringBuilder("scenario: case\nseed: " + Math.abs(seed % 1_000_000) + "\nclusters:\n");
+            StringBuilder text = new StringBuilder(
+                    "scenario: placement prediction\nseed: " + Math.abs(seed % 1_000_000) + "\nclusters:\n");
             int clusters = random.nextInt(4) == 0 ? 2 : 1;
             for (int c = 1; c <= clusters; c++) {
                 int size = clusters == 2 ? 1 + random.nextInt(3) : 3 + random.nextInt(3);
@@ -84,7 +84,7 @@ class PlacementPredictionTest {
     }
 
     private static ScenarioRun startRun(RandomTopology topology) {
-        Scenario scenario = ScenarioReader.read("case", topology.yaml);
+        Scenario scenario = ScenarioReader.read("test.yaml", topology.yaml);
         ScenarioRun run = new ScenarioRun(
                 scenario,
                 scenario.seeds().stream().findFirst().orElseThrow(),
@@ -100,7 +100,7 @@ class PlacementPredictionTest {
     }
 
     private static void execute(ScenarioRun run, String line) {
-        run.execute(run.parseLine("typed", 1, line).entry());
+        run.execute(run.parseLine("test", 1, line).entry());
     }
 
     @Property(tries = 60)
@@ -256,9 +256,9 @@ class PlacementPredictionTest {
     @Example
     void distinguishesDroppedFromMovedConsumers() {
         Scenario scenario = ScenarioReader.read(
-                "case",
+                "test.yaml",
                 """
-                scenario: case
+                scenario: placement prediction
                 servers: 4
                 streams:
                   - {name: S, replicas: 3, placed on: [n1, n2, n3], consumers: [{name: D}]}

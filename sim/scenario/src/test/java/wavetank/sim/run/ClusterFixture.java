@@ -15,7 +15,7 @@ import wavetank.sim.run.command.SimConnection;
 import wavetank.sim.scenario.GroupRef;
 import wavetank.sim.scenario.file.ScenarioReader;
 
-/** A cluster that is set up to t0 and then driven directly by a test. */
+/** A cluster that is set up from a scenario and then driven directly by a test. */
 public final class ClusterFixture {
     public static final GroupRef META = new GroupRef.Meta();
     public static final GroupRef ORDERS = new GroupRef.Stream("ORDERS");

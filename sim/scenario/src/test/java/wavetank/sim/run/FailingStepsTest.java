@@ -17,7 +17,7 @@ import wavetank.sim.scenario.file.ScenarioReader;
 final class FailingStepsTest {
     private static final String HEAD =
             """
-            scenario: something goes wrong
+            scenario: failing steps
             clusters: [{name: C1, servers: 3}]
             streams: [{name: ORDERS, subjects: [orders.>], replicas: 3}]
             settle: no
@@ -28,7 +28,7 @@ final class FailingStepsTest {
     private final RecordingOutput recorder = new RecordingOutput();
 
     private RunResult.Verdict run(String timeline) {
-        Scenario scenario = ScenarioReader.read("wrong.yaml", HEAD + timeline);
+        Scenario scenario = ScenarioReader.read("failing.yaml", HEAD + timeline);
         return new ScenarioRun(scenario, 1, CliStyle.MODERN, recorder)
                 .run(OptionalLong.empty())
                 .verdict();
@@ -162,7 +162,8 @@ final class FailingStepsTest {
 
     @Test
     void conditionThatTheRunDoesNotWaitForIsNotUnmet() {
-        Scenario scenario = ScenarioReader.read("wrong.yaml", HEAD + "  - {when: ORDERS has no leader, within: 2s}\n");
+        Scenario scenario =
+                ScenarioReader.read("failing.yaml", HEAD + "  - {when: ORDERS has no leader, within: 2s}\n");
         ScenarioRun run = new ScenarioRun(scenario, 1, CliStyle.MODERN, recorder);
         run.run(OptionalLong.of(1_999_999));
         assertThat(recorder.failures()).isEmpty();
@@ -172,7 +173,7 @@ final class FailingStepsTest {
     void invalidPromptAnswerIsReportedWithItsLocation() {
         assertThatThrownBy(() -> run("  - run: nats stream cluster peer-remove ORDERS\n    answers: [n9-c1]\n"))
                 .isInstanceOf(ScenarioException.class)
-                .hasMessageStartingWith("wrong.yaml:7:")
+                .hasMessageStartingWith("failing.yaml:7:")
                 .hasMessageContaining("n9-c1");
     }
 
@@ -188,7 +189,7 @@ final class FailingStepsTest {
     void scenarioErrorIsFoundBeforeRunStarts(String entry, String offendingText) {
         assertThatThrownBy(() -> run("  " + entry + "\n"))
                 .isInstanceOf(ScenarioException.class)
-                .hasMessageStartingWith("wrong.yaml:7:")
+                .hasMessageStartingWith("failing.yaml:7:")
                 .hasMessageContaining(offendingText);
         assertThat(recorder.commands()).isEmpty();
     }

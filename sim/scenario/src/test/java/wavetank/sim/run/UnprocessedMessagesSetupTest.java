@@ -8,7 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import wavetank.sim.scenario.ScenarioException;
 
-/** Tests the {@code unprocessed} key, which sets a consumer's position at t0. */
+/** Tests the {@code unprocessed} key, which sets a consumer's initial position. */
 final class UnprocessedMessagesSetupTest {
     private static CompletedRun run(int replicas, String consumer) {
         return CompletedRun.run(

@@ -101,7 +101,7 @@ public final class GithubReport {
 
     /** Records an expectation that was met in too few seeds. */
     public void addUnmet(Scenario scenario, SeedTally.UnmetQuota unmet) {
-        String text = "actual: " + unmet.actual() + "\nrepeat: ./wavetank run " + ShellWords.quote(scenario.file())
+        String text = "actual: " + unmet.actual() + "\nreproduce: ./wavetank run " + ShellWords.quote(scenario.file())
                 + " --seeds " + scenario.seeds().text() + flags;
         scenarioFindings.add(
                 new Finding(Kind.UNMET, scenario.file(), unmet.location(), "UNMET " + unmet.expectation(), text));

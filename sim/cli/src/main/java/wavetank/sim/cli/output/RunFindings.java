@@ -76,7 +76,7 @@ final class RunFindings extends NoOpOutput {
                 scenario.file(),
                 location,
                 kind + " " + title,
-                prefix + "\n" + details + "\nrepeat: " + reproduceCommand));
+                prefix + "\n" + details + "\nreproduce: " + reproduceCommand));
     }
 
     /** Adds a violation. Its report already includes the commands to reproduce it. */

@@ -169,13 +169,13 @@ final class GithubReportTest {
         assertThat(out.toString().lines())
                 .containsExactly(
                         "::error file=kill.yaml,title=VIOLATION S1 election safety::VIOLATION S1 election safety at 6s step 1,234 seed 7%0Agroup: meta%0Aservers: n1, n2"
-                                + "%0Aexpected: one leader%0Aactual: two%0Afaults: F1 kill n1%0Arepeat: ./wavetank run kill.yaml --seed 7 --until 6s"
-                                + "%0Areduce: ./wavetank shrink kill.yaml --seed 7",
+                                + "%0Aexpected: one leader%0Aactual: two%0Afaults: F1 kill n1%0Areproduce: ./wavetank run kill.yaml --seed 7 --until 6s"
+                                + "%0Ashrink: ./wavetank shrink kill.yaml --seed 7",
                         "::error file=kill.yaml,title=ANOMALY D2 " + Invariant.D2.title()
                                 + "%2C not allowed::seed 7, at 4s%0Aoccurrences: 3"
-                                + "%0Arepeat: ./wavetank run kill.yaml --seed 7 --until 9s",
+                                + "%0Areproduce: ./wavetank run kill.yaml --seed 7 --until 9s",
                         "::error file=kill.yaml,line=10,col=5,title=UNMET lost%3A 0::seed 7, at 5s%0Aactual: 3"
-                                + "%0Arepeat: ./wavetank run kill.yaml --seed 7 --until 9s");
+                                + "%0Areproduce: ./wavetank run kill.yaml --seed 7 --until 9s");
     }
 
     @Test

@@ -36,7 +36,7 @@ final class LostMessageFinder {
     }
 
     /**
-     * Returns whether the message is accounted for: stored, legitimately removed according to the D2 checker, or
+     * Returns whether the message is accounted for: stored, legitimately removed according to the JetStream checker, or
      * deleted with its stream.
      */
     private boolean isAccountedFor(PublishWorkload.AckedMessage acked) {

@@ -56,7 +56,7 @@ final class SlowLinkInjector {
     Runnable slow(List<PartitionResolver.DirectedLink> links, Action.Slow fault) {
         SlowFault slowFault = new SlowFault(links, fault);
         for (PartitionResolver.DirectedLink link : links) {
-            if (baselines.stream().noneMatch(u -> u.link().equals(link))) {
+            if (baselines.stream().noneMatch(baseline -> baseline.link().equals(link))) {
                 baselines.add(new Baseline(link, quality(link)));
             }
         }

@@ -14,14 +14,17 @@ import wavetank.sim.scenario.GroupRef;
 import wavetank.sim.scenario.SettleSpec;
 
 /**
- * The settling phase at the end of a run. It undoes the faults, requires every group to elect a leader (L1) and bring
- * its live replicas up to date (L2) within a time limit, and then runs the final checks.
+ * The settling phase at the end of a run. It undoes the faults, requires every group to elect a leader
+ * ({@link Invariant#L1}) and bring its live replicas up to date ({@link Invariant#L2}) within a time limit, and then
+ * runs the final checks.
  */
 public final class ConvergenceCheck {
-    /** Limit for L1: enough to detect a stale connection, reconnect, and fail ten election rounds. */
+    /**
+     * Time limit for electing a leader: enough to detect a stale connection, reconnect, and fail ten election rounds.
+     */
     private static final long LEADER_TIMEOUT = 182 * SECOND;
 
-    /** Limit for L2, counted from the election. Includes 2 min for a blocked snapshot attempt. */
+    /** Time limit in µs for catching up, counted from the election. Includes 2 min for a blocked snapshot attempt. */
     public static final long CATCH_UP_TIMEOUT = 30 * SECOND + 2 * MINUTE;
 
     /** Time within which servers remove streams and consumers that are no longer assigned to them. */

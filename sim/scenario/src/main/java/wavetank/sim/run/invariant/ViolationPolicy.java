@@ -22,7 +22,8 @@ import wavetank.sim.scenario.Scenario;
 
 /**
  * Owns the invariant checkers of a run and decides what their findings mean. The first violation ends the run.
- * Anomalies are counted and compared with the scenario's {@code allow} list.
+ * Anomalies (violations that the injected faults can cause on real servers too) are counted and compared with the
+ * scenario's {@code allow} list.
  */
 public final class ViolationPolicy {
     private static final class AnomalyCount {
@@ -91,7 +92,10 @@ public final class ViolationPolicy {
         }
     }
 
-    /** Ignores further anomalies other than L3. During the progress check they would only repeat earlier findings. */
+    /**
+     * Ignores further anomalies other than lack of progress ({@link Invariant#L3}). During the progress check they
+     * would only repeat earlier findings.
+     */
     void beginProgressCheck() {
         inProgressCheck = true;
     }
@@ -126,7 +130,10 @@ public final class ViolationPolicy {
                         .anyMatch(ViolationPolicy::allowsLoss);
     }
 
-    /** Returns whether the expectation anticipates lost messages, which implicitly allows D2 anomalies. */
+    /**
+     * Returns whether the expectation anticipates lost messages, which implicitly allows violations of
+     * {@link Invariant#D2}.
+     */
     private static boolean allowsLoss(Expectation expectation) {
         if (expectation instanceof Expectation.InSeeds seeds) {
             return allowsLoss(seeds.expectation());

@@ -32,7 +32,7 @@ import wavetank.sim.scenario.topology.LatencySpec;
  */
 final class NemesisActions {
     /**
-     * Creates the actions for one kind of fault. Each call of {@code dice} returns a new uniform value in [0, bound).
+     * Creates the actions for one kind of fault. Each call of {@code random} returns a new uniform value in [0, bound).
      */
     private interface ActionFactory {
         List<Action> actions(ServerSelector victims, long recoverMicros, IntUnaryOperator random);

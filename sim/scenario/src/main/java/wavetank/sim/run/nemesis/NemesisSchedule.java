@@ -10,8 +10,9 @@ import wavetank.sim.scenario.NemesisSpec;
 /**
  * The times and kinds of a nemesis's faults, determined by the seed alone.
  *
- * <p>With {@code swarm}, each seed uses its own subset of the fault kinds, each at its own rate, and each stable period
- * enables a subset of those, or none. Runs then differ more than they would if every fault were always possible.
+ * <p>With {@code swarm} (swarm testing), each seed uses its own subset of the fault kinds, each at its own rate. Time
+ * is divided into periods of fixed length, and each period enables a subset of those kinds, or none. Runs then differ
+ * more than they would if every fault were always possible.
  */
 final class NemesisSchedule {
     /**

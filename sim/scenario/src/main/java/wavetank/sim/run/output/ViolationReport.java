@@ -44,8 +44,8 @@ public record ViolationReport(
         lines.add("  expected: " + expected);
         lines.add("  actual: " + actual);
         lines.add("  faults: " + (faults.isEmpty() ? "none" : String.join(", ", faults)));
-        lines.add("  repeat: " + reproduceCommand);
-        lines.add("  reduce: " + shrinkCommand);
+        lines.add("  reproduce: " + reproduceCommand);
+        lines.add("  shrink: " + shrinkCommand);
         return lines;
     }
 }

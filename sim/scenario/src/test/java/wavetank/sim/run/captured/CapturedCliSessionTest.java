@@ -136,8 +136,8 @@ final class CapturedCliSessionTest {
         List<String> expected = OutputMasks.maskTimesAndIds(captured(capture));
         List<String> actual = OutputMasks.maskTimesAndIds(result.text());
         if (!expected.equals(actual)) {
-            differences.add(capture + " at " + step.group(1) + " s: wanted\n" + String.join("\n", expected) + "\ngot\n"
-                    + String.join("\n", actual));
+            differences.add(capture + " at " + step.group(1) + " s: expected\n" + String.join("\n", expected)
+                    + "\nactual\n" + String.join("\n", actual));
         }
     }
 

@@ -14,7 +14,7 @@ import wavetank.sim.run.command.CommandResult;
 /**
  * Checks that failing CLI commands print the same errors as against a real cluster.
  *
- * <p>A session file consists of blocks: {@code $ command} followed by {@code = exit status} and a {@link OutputPattern}
+ * <p>A session file consists of blocks: {@code $ command} followed by {@code = exit status} and an {@link OutputPattern}
  * of the output, or one of {@code ! kill servers}, {@code ! start servers} and {@code ! wait seconds}.
  */
 final class CapturedErrorSessionTest {
@@ -60,7 +60,7 @@ final class CapturedErrorSessionTest {
     private static List<String> differences(String scenario, String session, long seed) {
         ClusterFixture fixture = ClusterFixture.start(scenario, seed);
         List<String> all = new ArrayList<>();
-        for (String block : BLOCK.split(RunResources.resource("dialogue/" + session + ".txt"), -1)) {
+        for (String block : BLOCK.split(RunResources.resource("error-sessions/" + session + ".txt"), -1)) {
             if (block.startsWith("! ")) {
                 applyAction(fixture, block.strip().split(" ", -1));
             } else if (block.startsWith("$ ")) {

@@ -25,8 +25,8 @@ import wavetank.sim.wire.HeaderBlock;
  * for the format.
  */
 public final class CapturedResponseChecker {
-    /** Words that a capture uses for a long success response, for "no responders" and for a timeout. */
-    private static final Set<String> PLACEHOLDERS = Set.of("fine", "nobody", "silence");
+    /** Tokens that a capture has in place of a long success response or a missing response. */
+    private static final Set<String> PLACEHOLDERS = Set.of("ok", "no responders", "timeout");
 
     private final ClusterFixture fixture;
     private final SimConnection client;
@@ -47,7 +47,7 @@ public final class CapturedResponseChecker {
         for (String line :
                 RunResources.resource("captured/" + capture + ".tsv").lines().toList()) {
             String[] parts = line.split("\t", -1);
-            if (parts[0].equals("pass")) {
+            if (parts[0].equals("wait")) {
                 fixture.advance(Long.parseLong(parts[1]) * MILLISECOND);
             } else if (parts[0].contains("@")) {
                 softly.assertThat(sendFastBatchMessage(parts[0], parseHeaders(parts[1]), parts[2]))
@@ -99,7 +99,7 @@ public final class CapturedResponseChecker {
         if (response instanceof CliConnection.RequestResult.Success received) {
             return received.message().payload().text();
         }
-        return response instanceof CliConnection.RequestResult.NoResponders ? "nobody" : "silence";
+        return response instanceof CliConnection.RequestResult.NoResponders ? "no responders" : "timeout";
     }
 
     private static String maskTimestamps(String json) {
@@ -116,7 +116,7 @@ public final class CapturedResponseChecker {
         if (tree.has("error")) {
             return tree.path("error").toString();
         } else if (type.endsWith("consumer_create_response")) {
-            return "fine";
+            return "ok";
         } else if (type.endsWith("stream_info_response")) {
             return maskTimestamps(tree.path("state").toString());
         } else if (type.matches(".*consumer_(reset|info)_response")) {

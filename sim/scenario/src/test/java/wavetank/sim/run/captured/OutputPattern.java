@@ -108,10 +108,10 @@ final class OutputPattern {
         }
         for (Line line : expected) {
             report.append(name).append(':').append(line.number()).append('\n');
-            report.append("  wanted: ").append(line.text()).append('\n');
+            report.append("  expected: ").append(line.text()).append('\n');
         }
         int index = Math.max(furthest, 0);
-        report.append("  got:    ")
+        report.append("  actual:   ")
                 .append(index < output.size() ? output.get(index) : "(the end)")
                 .append('\n');
         report.append("in\n");

@@ -51,6 +51,6 @@ final class OutputPatternTest {
     @Test
     void differenceNamesTheLineAndShowsTheOutput() {
         assertThat(compare("a\n<number> b", "a\nx b").orElseThrow())
-                .isEqualTo("s:2\n  wanted: <number> b\n  got:    x b\nin\n  a\n> x b\n");
+                .isEqualTo("s:2\n  expected: <number> b\n  actual:   x b\nin\n  a\n> x b\n");
     }
 }

@@ -9,7 +9,7 @@ import wavetank.sim.run.CompletedRun;
 final class BackgroundCommandsTest {
     private static final String HEAD =
             """
-            scenario: listening
+            scenario: background commands
             servers: 3
             streams: [{name: ORDERS, subjects: [orders.>], replicas: 3, leader: n1}]
             timeline:
@@ -125,7 +125,7 @@ final class BackgroundCommandsTest {
                         + """
                   - {run: nats sub orders.new --match-replies --raw}
                   - {run: nats request orders.new question}
-                  - {run: nats sub silence --wait 2s --report-subjects}
+                  - {run: nats sub unused --wait 2s --report-subjects}
                   - {wait: 5s}
                 """);
         assertThat(outcome.failures()).isEmpty();

@@ -175,16 +175,16 @@ final class BackupCommandsTest {
     @Test
     void accountRestoreOmitsMemoryStreams(@TempDir Path folder) throws IOException {
         fill();
-        fixture.nats("stream add FLEETING --subjects fleeting --storage memory --defaults");
+        fixture.nats("stream add VOLATILE --subjects volatile --storage memory --defaults");
         assertThat(fixture.nats("account backup " + folder + "/all --force").text())
-                .contains("Backup Warnings: \n  FLEETING: memory streams do not support snapshots\n");
+                .contains("Backup Warnings: \n  VOLATILE: memory streams do not support snapshots\n");
         fixture.nats("stream rm ORDERS --force");
-        fixture.nats("stream rm FLEETING --force");
+        fixture.nats("stream rm VOLATILE --force");
         String empty = fixture.nats("account restore " + folder + "/all").text();
         assertThat(empty).endsWith("nats: error: restore failed: unexpected end of JSON input\n");
-        Files.delete(folder.resolve("all/FLEETING/backup.json"));
-        Files.delete(folder.resolve("all/FLEETING/stream.tar.s2"));
-        Files.delete(folder.resolve("all/FLEETING"));
+        Files.delete(folder.resolve("all/VOLATILE/backup.json"));
+        Files.delete(folder.resolve("all/VOLATILE/stream.tar.s2"));
+        Files.delete(folder.resolve("all/VOLATILE"));
         fixture.nats("account restore " + folder + "/all");
         assertThat(messages(STATE)).contains("200");
     }

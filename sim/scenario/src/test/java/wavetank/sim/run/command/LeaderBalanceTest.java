@@ -6,8 +6,8 @@ import org.junit.jupiter.api.Test;
 import wavetank.sim.run.CompletedRun;
 
 /**
- * Tests leader balancing from the initial state of capture folder 03, with the same output. Where the real CLI picks
- * servers and streams in random order, the simulator orders them by name.
+ * Tests leader balancing from the initial state of the capture {@code 03-reports-many-streams}, with the same output.
+ * Where the real CLI picks servers and streams in random order, the simulator orders them by name.
  */
 final class LeaderBalanceTest {
     private static final String BALANCE = "nats stream cluster balance";
@@ -16,7 +16,7 @@ final class LeaderBalanceTest {
     void balancesLeadersAndSilentlySkipsSingleReplicaStreams() {
         CompletedRun outcome = CompletedRun.run(
                 """
-                scenario: leaders are spread
+                scenario: leader balancing
                 clusters: [{name: C1, servers: 5}]
                 streams:
                   - {name: ORDERS, replicas: 3, placed on: [n2-c1, n1-c1, n4-c1], leader: n2-c1}

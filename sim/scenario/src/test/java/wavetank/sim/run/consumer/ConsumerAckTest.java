@@ -50,7 +50,7 @@ final class ConsumerAckTest {
 
         @Override
         public void onNoResponders() {
-            recent.add("nobody");
+            recent.add("no responders");
         }
 
         @Override
@@ -94,7 +94,7 @@ final class ConsumerAckTest {
             case "create" -> {
                 String response = request("$JS.API.CONSUMER.CREATE.O." + target, argument);
                 fixture.advance(50 * MILLISECOND);
-                return response.contains("\"error\"") ? "error" : "fine";
+                return response.contains("\"error\"") ? "error" : "ok";
             }
             case "next" -> {
                 sendRequest("$JS.API.CONSUMER.MSG.NEXT.O." + target, "{\"batch\":" + argument + ",\"no_wait\":true}");

@@ -18,7 +18,7 @@ final class FailedConsumerAssignmentTest {
     private static final String NAME = "x".repeat(256);
 
     @ParameterizedTest
-    @CsvSource({"3, long-names", "1, long-names-alone", "3, shared-queue", "1, shared-queue-alone"})
+    @CsvSource({"3, long-names", "1, long-names-standalone", "3, shared-queue", "1, shared-queue-standalone"})
     void responsesMatchRealServers(int servers, String capture) {
         new CapturedResponseChecker(cluster(servers)).assertMatches(capture);
     }

@@ -39,7 +39,7 @@ final class PullResponsesTest {
 
         @Override
         public void onNoResponders() {
-            texts.add("nobody");
+            texts.add("no responders");
         }
 
         @Override

@@ -66,15 +66,14 @@ final class ElectionTimesTest {
     @Test
     void stepDownForReturningPeerIsNotTimedFromTheFault() {
         CompletedRun outcome = run(
-                "{at: 10s, partition: [[n5], [n1, n2, n3, n4]], for: 30s}, {at: 60s, mark: all is well}",
+                "{at: 10s, partition: [[n5], [n1, n2, n3, n4]], for: 30s}, {at: 60s, mark: healthy}",
                 "new leader of ORDERS within: 10s, 'ORDERS leader changed: 1'");
         assertThat(outcome.failures()).isEmpty();
     }
 
     @Test
     void timingExpectationWithoutSamplesFails() {
-        CompletedRun outcome =
-                run("{at: 1s, mark: all is well}", "'max election time: < 1ms', 'p50 catch-up time: < 1ms'");
+        CompletedRun outcome = run("{at: 1s, mark: healthy}", "'max election time: < 1ms', 'p50 catch-up time: < 1ms'");
         assertThat(outcome.failures())
                 .containsExactly(
                         "max election time: < 1ms: observed no samples",

@@ -14,7 +14,7 @@ import wavetank.sim.scenario.file.ScenarioReader;
 final class DiskFaultBudgetTest {
     private static final String HEAD =
             """
-            scenario: a budget for disks
+            scenario: disk fault budget
             servers: 3
             server: textbook
             streams: [{name: ORDERS, subjects: [orders.>], replicas: 3, messages: 20 x 100B}]

@@ -57,7 +57,7 @@ final class DiskFaultTest {
     private static CompletedRun consumerAfter(int replicas, String server, String fault) {
         return CompletedRun.run(
                 """
-                scenario: damaged state of a consumer
+                scenario: corrupt consumer state
                 servers: 3
                 streams:
                   - name: ORDERS
@@ -136,7 +136,7 @@ final class DiskFaultTest {
     void streamMetaCorruptionIsRejectedOnStandaloneServer() {
         String text =
                 """
-                scenario: alone
+                scenario: standalone server
                 servers: 1
                 streams: [{name: ORDERS, subjects: [orders.>]}]
                 timeline: [{at: 1s, flip bits: {servers: n1, file: stream meta}}]

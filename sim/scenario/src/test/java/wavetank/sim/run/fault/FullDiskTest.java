@@ -17,7 +17,7 @@ final class FullDiskTest {
                     + """
                     streams:
                       - {name: ORDERS, subjects: [orders.>], replicas: 3, leader: n1}
-                      - {name: ALONE, subjects: [alone], replicas: 1, placed on: [n3]}
+                      - {name: SINGLE, subjects: [single], replicas: 1, placed on: [n3]}
                     """,
             1);
     private final SimServer full = fixture.server("n3");
@@ -34,15 +34,15 @@ final class FullDiskTest {
     @Test
     void singleReplicaStreamStopsAcknowledgingUntilRestart() {
         fixture.run().cluster().setDiskFull(full, true);
-        assertThat(publish("alone")).doesNotContain("seq");
+        assertThat(publish("single")).doesNotContain("seq");
         fixture.run().cluster().setDiskFull(full, false);
-        assertThat(publish("alone")).doesNotContain("seq");
+        assertThat(publish("single")).doesNotContain("seq");
         assertThat(health()).contains("\"status\":\"ok\"");
         fixture.run().cluster().stop(full);
         fixture.advance(SECOND);
         fixture.run().cluster().start(full);
         fixture.advance(10 * SECOND);
-        assertThat(publish("alone")).contains("\"seq\":1");
+        assertThat(publish("single")).contains("\"seq\":1");
     }
 
     @Test
@@ -60,14 +60,14 @@ final class FullDiskTest {
         CompletedRun outcome = CompletedRun.run(
                 THREE
                         + """
-                        streams: [{name: ALONE, subjects: [alone], replicas: 1, placed on: [n3]}]
+                        streams: [{name: SINGLE, subjects: [single], replicas: 1, placed on: [n3]}]
                         timeline:
                           - {at: 1s, fill disk: n3, for: 60s}
                           - {at: 2s, fill disk: n3, for: 1s}
-                          - {at: 20s, show: nats request alone x --timeout 1s}
+                          - {at: 20s, show: nats request single x --timeout 1s}
                         run for: 25s
                         """);
-        assertThat(outcome.output("nats request alone x --timeout 1s")).doesNotContain("seq");
+        assertThat(outcome.output("nats request single x --timeout 1s")).doesNotContain("seq");
     }
 
     @Test

@@ -11,10 +11,10 @@ import wavetank.sim.scenario.file.ScenarioReader;
 
 /** Checks that a setting that has no effect on a kind of link is rejected with its location. */
 final class NetworkKeysTest {
-    private static final String HEAD = "scenario: keys\nservers: 3\n";
+    private static final String HEAD = "scenario: network keys\nservers: 3\n";
 
     private static void check(String line) {
-        ScenarioRun.requireSupported(ScenarioReader.read("wrong.yaml", HEAD + line + "\n"));
+        ScenarioRun.requireSupported(ScenarioReader.read("invalid.yaml", HEAD + line + "\n"));
     }
 
     @ParameterizedTest
@@ -22,7 +22,7 @@ final class NetworkKeysTest {
     void clientLinksRejectDatagramOnlyKeys(String key) {
         assertThatThrownBy(() -> check("network: {client: {" + key + ": 0.1}, transport: datagram}"))
                 .isInstanceOf(ScenarioException.class)
-                .hasMessageStartingWith("wrong.yaml:3:")
+                .hasMessageStartingWith("invalid.yaml:3:")
                 .hasMessageEndingWith(
                         "clients: " + key + " applies only to links between servers; clients always use tcp");
     }

@@ -97,8 +97,8 @@ final class PowerFailureTest {
                         "  expected: entry 7",
                         "  actual: the leader's log ends at index 6",
                         "  faults: F1 10s kill n1",
-                        "  repeat: ./wavetank run orders.yaml --seed 42 --until 1m7.304118s",
-                        "  reduce: ./wavetank shrink orders.yaml --seed 42");
+                        "  reproduce: ./wavetank run orders.yaml --seed 42 --until 1m7.304118s",
+                        "  shrink: ./wavetank shrink orders.yaml --seed 42");
     }
 
     /** A server that still has power when the fault is undone stays on. */

@@ -13,13 +13,13 @@ import wavetank.sim.scenario.file.ScenarioReader;
 final class UnsupportedHintsTest {
     private static final String HEAD =
             """
-            scenario: refused
+            scenario: unsupported actions
             servers: 3
             streams: [{name: ORDERS, subjects: [orders.>], replicas: 3}]
             """;
 
     private static void check(String line) {
-        ScenarioRun.requireSupported(ScenarioReader.read("refused.yaml", HEAD + line + "\n"));
+        ScenarioRun.requireSupported(ScenarioReader.read("unsupported.yaml", HEAD + line + "\n"));
     }
 
     private static String suggestionFor(String line) {

@@ -7,8 +7,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import wavetank.sim.run.CompletedRun;
 
 /**
- * Checks that L3 has no false positives: a stream can reject the probe message, and then its consumers need not deliver
- * it.
+ * Checks that the progress check has no false positives: a stream can reject the probe message, and then its consumers
+ * need not deliver it.
  */
 final class ProgressCheckTest {
     @ParameterizedTest

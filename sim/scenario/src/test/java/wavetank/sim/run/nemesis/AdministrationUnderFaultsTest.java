@@ -25,9 +25,9 @@ import wavetank.sim.scenario.file.ScenarioReader;
  */
 class AdministrationUnderFaultsTest {
     /**
-     * Runs per try, each with its own timeline and seed. {@code -Dadministered.runs=100} gives over a thousand runs.
+     * Runs per try, each with its own timeline and seed. {@code -Dadministration.runs=100} gives over a thousand runs.
      */
-    private static final int RUNS = Integer.getInteger("administered.runs", 1);
+    private static final int RUNS = Integer.getInteger("administration.runs", 1);
 
     private static final String CLUSTER =
             """
@@ -95,7 +95,7 @@ class AdministrationUnderFaultsTest {
     void removedServersKeepDataUntilItIsReplicatedElsewhere() {
         CompletedRun outcome = CompletedRun.run(
                 """
-                scenario: Two servers are removed that hold a majority of one stream and all of another
+                scenario: Removing two servers that host a majority of one stream and the only replica of another
                 server: textbook
                 servers: 5
                 meta leader: n5

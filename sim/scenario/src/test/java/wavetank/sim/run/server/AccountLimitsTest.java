@@ -107,7 +107,8 @@ final class AccountLimitsTest {
     @Test
     void streamUpdateIsLimitedByServerCapacity() {
         // 10 GiB of file storage, 1 GiB of memory
-        ClusterFixture fixture = ClusterFixture.start("scenario: room\nclusters: [{name: C1, servers: 3}]\n", 1);
+        ClusterFixture fixture =
+                ClusterFixture.start("scenario: server capacity\nclusters: [{name: C1, servers: 3}]\n", 1);
         String update = "$JS.API.STREAM.UPDATE.";
         String big = "{\"name\":\"BIG\",\"num_replicas\":3,\"max_bytes\":";
         assertThat(create(fixture, "BIG", ",\"num_replicas\":3,\"max_bytes\":6000000000"))
@@ -128,7 +129,8 @@ final class AccountLimitsTest {
     /** Real servers released the reservation after 0.1 to 0.8 s (NATS {@code releaseStreamResources}). */
     @Test
     void deletingStreamReleasesItsReservationPromptly() {
-        ClusterFixture fixture = ClusterFixture.start("scenario: room\nclusters: [{name: C1, servers: 3}]\n", 1);
+        ClusterFixture fixture =
+                ClusterFixture.start("scenario: server capacity\nclusters: [{name: C1, servers: 3}]\n", 1);
         assertThat(create(fixture, "A", ",\"num_replicas\":3,\"max_bytes\":6000000000"))
                 .contains("did_create");
         fixture.advance(2 * SECOND);

@@ -19,10 +19,7 @@ import wavetank.sim.cluster.client.SimClient;
 import wavetank.sim.run.ClusterFixture;
 import wavetank.sim.scenario.GroupRef;
 
-/**
- * Compares advisories and system events with those that nats-server 2.14.5 published after the same actions (capture
- * folder 07).
- */
+/** Compares advisories and system events with those that nats-server 2.14.5 published after the same actions. */
 final class AdvisoryEventsTest {
     private static final JsonMapper JSON = JsonMapper.builder().build();
     private static final String PREFIX = "$JS.EVENT.ADVISORY.";

@@ -40,7 +40,7 @@ final class DurationSamples {
         return sorted[(int) Math.round(fraction * (sorted.length - 1))];
     }
 
-    /** {@code n 100, min 3.102 s, p25 …, median …, p75 …, p95 …, max …}. */
+    /** Returns the count and the quantiles, such as {@code n 100, min 3.102 s, p25 …}. */
     @Override
     public String toString() {
         return String.format(

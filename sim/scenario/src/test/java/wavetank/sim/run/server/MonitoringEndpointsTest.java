@@ -206,7 +206,7 @@ final class MonitoringEndpointsTest {
 
     /** Observed on a real server. */
     @ParameterizedTest
-    @ValueSource(strings = {"{", "{\"server_name\":\"nobody\"}"})
+    @ValueSource(strings = {"{", "{\"server_name\":\"unknown\"}"})
     void idzIgnoresRequestBody(String body) {
         assertThat(fixture.request(fixture.leaderOf(ClusterFixture.META), "admin", "$SYS.REQ.SERVER.PING.IDZ", body))
                 .contains("\"name\":");

@@ -55,7 +55,7 @@ final class RecoveryTimingTest {
         assertThat(samples.max()).as("%s", samples).isLessThanOrEqualTo(9 * SECOND);
     }
 
-    /** Real: min 3.09 s, median 5.3 s, max 7.9 s (of 44). */
+    /** Real cluster: min 3.09 s, median 5.3 s, max 7.9 s (44 samples). */
     @Tag("campaign")
     @Test
     void failoverTimesMatchRealCluster() {
@@ -91,7 +91,7 @@ final class RecoveryTimingTest {
         assertThat(samples.max()).as("%s", samples).isLessThanOrEqualTo(50 * MILLISECOND);
     }
 
-    /** Real: min 16.8 ms, median 19.9 ms, max 29.9 ms (of 40); other groups up to 75 ms. */
+    /** Real cluster: min 16.8 ms, median 19.9 ms, max 29.9 ms (40 samples); other groups up to 75 ms. */
     @Tag("campaign")
     @Test
     void leadershipTransferTimesMatchRealCluster() {
@@ -210,7 +210,7 @@ final class RecoveryTimingTest {
     @Test
     void streamsOfRemovedServerMoveForAllSeeds() {
         DurationSamples samples = serverRemovals(CAMPAIGN_SEEDS);
-        print("server peer-remove -> streams whole elsewhere", samples, "not measured");
+        print("server peer-remove -> streams fully replicated", samples, "not measured");
         assertThat(samples.max()).isLessThanOrEqualTo(20 * SECOND);
     }
 

@@ -18,7 +18,7 @@ import wavetank.sim.run.ClusterFixture;
 final class RestartedClusterTest {
     private final ClusterFixture fixture = ClusterFixture.start(
             """
-            scenario: all are killed
+            scenario: all servers are killed
             clusters: [{name: C1, servers: 3}]
             streams:
               - {name: THREE, subjects: [three.>], replicas: 3}

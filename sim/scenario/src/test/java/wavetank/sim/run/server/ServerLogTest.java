@@ -14,8 +14,8 @@ import wavetank.sim.run.ClusterFixture;
 import wavetank.sim.scenario.GroupRef;
 
 /**
- * Compares cluster log lines with those of nats-server 2.14.5 after the same actions (capture folder 07): their text,
- * their level and how many servers write them. Server names are masked because they depend on the election.
+ * Compares cluster log lines with those of nats-server 2.14.5 after the same actions: their text, their level and how
+ * many servers write them. Server names are masked because they depend on the election.
  */
 final class ServerLogTest {
     private static final GroupRef ADV = new GroupRef.Stream("ADV");

@@ -19,7 +19,7 @@ final class ShutdownNoticeTest {
     void stoppedClusterIsOfflineEverywhereAtOnce(long seed) {
         CompletedRun outcome = CompletedRun.run(
                 """
-                scenario: three clusters of which one stops
+                scenario: one of three clusters stops
                 clusters: [{name: c1, servers: 3}, {name: c2, servers: 3}, {name: c3, servers: 3}]
                 meta leader: n1-c1
                 network: {gateway: {latency: 300ms}}

@@ -18,12 +18,12 @@ import wavetank.sim.run.captured.CapturedResponseChecker;
  */
 final class StandaloneServerTest {
     private final ClusterFixture fixture =
-            ClusterFixture.start("scenario: alone\nclusters: [{name: C1, servers: 1}]\n", 1);
+            ClusterFixture.start("scenario: standalone server\nclusters: [{name: C1, servers: 1}]\n", 1);
     private final SimServer server = fixture.server("n1-c1");
 
     /** Replays requests, most of them randomly generated, that were captured from a single nats-server 2.14.5. */
     @ParameterizedTest
-    @ValueSource(strings = {"alone", "replicas-alone"})
+    @ValueSource(strings = {"standalone", "replicas-standalone"})
     void responsesMatchRealServer(String capture) {
         new CapturedResponseChecker(fixture).assertMatches(capture);
     }

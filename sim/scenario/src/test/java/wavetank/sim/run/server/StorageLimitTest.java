@@ -23,7 +23,7 @@ final class StorageLimitTest {
 
     private final ClusterFixture fixture = ClusterFixture.start(
             """
-            scenario: one server may store less than the others
+            scenario: one server has a lower storage limit
             servers: [{name: n1}, {name: n2}, {name: n3, max_file: 1MiB}]
             meta leader: n3
             streams:

@@ -198,7 +198,7 @@ final class AckRetentionTest {
                 - {show: nats consumer next JOBS A --count 2 --ack}
                 - {after: 1s, show: nats stream info JOBS --state}
                 - {run: nats consumer rm JOBS B --force}
-                - {after: 1s, run: nats publish jobs.b nobody --count 2 --jetstream --quiet}
+                - {after: 1s, run: nats publish jobs.b unread --count 2 --jetstream --quiet}
                 - {show: nats stream info JOBS --state}
                 - {run: nats consumer rm JOBS A --force}
                 - {after: 1s, show: nats stream info JOBS --state}

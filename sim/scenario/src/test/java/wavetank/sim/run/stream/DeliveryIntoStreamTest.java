@@ -16,11 +16,12 @@ import wavetank.sim.scenario.GroupRef;
 /** Checks that a stream stores deliveries and responses sent to its subjects, as in nats-server 2.14.5. */
 final class DeliveryIntoStreamTest {
     private static ClusterFixture cluster(int servers) {
-        return ClusterFixture.start("scenario: kept\nclusters: [{name: C1, servers: " + servers + "}]\n", 4);
+        return ClusterFixture.start(
+                "scenario: stored deliveries\nclusters: [{name: C1, servers: " + servers + "}]\n", 4);
     }
 
     @ParameterizedTest
-    @CsvSource({"3, kept-deliveries", "1, kept-deliveries-alone"})
+    @CsvSource({"3, stored-deliveries", "1, stored-deliveries-standalone"})
     void responsesMatchRealServers(int servers, String capture) {
         new CapturedResponseChecker(cluster(servers)).assertMatches(capture);
     }

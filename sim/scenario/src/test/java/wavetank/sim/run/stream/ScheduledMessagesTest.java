@@ -26,7 +26,8 @@ final class ScheduledMessagesTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
     void newLeaderPublishesOverdueMessagesImmediately(long seed) {
-        ClusterFixture fixture = ClusterFixture.start("scenario: later\nclusters: [{name: C1, servers: 3}]\n", seed);
+        ClusterFixture fixture =
+                ClusterFixture.start("scenario: scheduled messages\nclusters: [{name: C1, servers: 3}]\n", seed);
         fixture.request(
                 fixture.leaderOf(ClusterFixture.META),
                 "$JS.API.STREAM.CREATE.LATER",
@@ -49,7 +50,8 @@ final class ScheduledMessagesTest {
      */
     @Test
     void dueMessageIsPublishedDespiteOngoingWrites() {
-        ClusterFixture fixture = ClusterFixture.start("scenario: later\nclusters: [{name: C1, servers: 3}]\n", 1);
+        ClusterFixture fixture =
+                ClusterFixture.start("scenario: scheduled messages\nclusters: [{name: C1, servers: 3}]\n", 1);
         fixture.request(
                 fixture.leaderOf(ClusterFixture.META),
                 "$JS.API.STREAM.CREATE.LATER",

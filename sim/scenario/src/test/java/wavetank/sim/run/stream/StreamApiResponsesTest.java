@@ -17,10 +17,7 @@ import wavetank.sim.run.TestSubscriber;
 import wavetank.sim.run.captured.CapturedJson;
 import wavetank.sim.scenario.GroupRef;
 
-/**
- * Tests the responses to stream create and update requests, as captured (folders 01 and 02) and observed on real
- * servers.
- */
+/** Tests the responses to stream create and update requests, as observed on real servers. */
 final class StreamApiResponsesTest {
     private static final String CREATE = "$JS.API.STREAM.CREATE.S";
 

@@ -66,7 +66,7 @@ final class StreamBackupRestoreTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"3, backups", "1, backups-alone"})
+    @CsvSource({"3, backups", "1, backups-standalone"})
     void responsesMatchRealServers(int servers, String capture) {
         new CapturedResponseChecker(clusterOf(servers)).assertMatches(capture);
     }

@@ -42,7 +42,7 @@ final class StreamSettingsTest {
     @ValueSource(
             strings = {
                 "stream-settings",
-                "interest-begins",
+                "interest-retention",
                 "full-mirrors",
                 "counters",
                 "pedantic",
@@ -56,11 +56,11 @@ final class StreamSettingsTest {
                 "fast-batches",
                 "resets",
                 "lifetimes",
-                "refusals",
-                "several-mistakes",
-                "news",
+                "rejected-requests",
+                "multiple-errors",
+                "consumer-positions",
                 "limits",
-                "chance"
+                "random-requests"
             })
     void settingsBehaveAsOnRealServer(String capture) {
         checker.assertMatches(capture);
@@ -70,7 +70,8 @@ final class StreamSettingsTest {
     @Test
     void inFlightMessagesCountTowardChecks() {
         SoftAssertions softly = new SoftAssertions();
-        for (String group : RunResources.resource("captured/at-once.tsv").split("\n\n")) {
+        for (String group :
+                RunResources.resource("captured/concurrent-publishes.tsv").split("\n\n")) {
             List<String> lines = group.lines().toList();
             List<String> actual = new ArrayList<>(Collections.nCopies(lines.size(), "none"));
             SimClient publisher = fixture.run().cluster().connect(fixture.server("n1-c1"), "APP", "app");
@@ -89,7 +90,7 @@ final class StreamSettingsTest {
 
                             @Override
                             public void onNoResponders() {
-                                actual.set(index, "nobody");
+                                actual.set(index, "no responders");
                             }
                         });
                 if (parts[0].startsWith("$JS")) {

@@ -208,9 +208,9 @@ final class ExchangeReplay {
             interleaved.forEach(this::applyPlacementHint);
             cli.get().run(folder + "/" + capture, user, served.orElseThrow(), fixture.server(server));
             if (!interleaved.isEmpty()) {
-                applyAction("wish none");
+                applyAction("place none");
             }
-            interleaved.stream().filter(action -> !action.startsWith("wish")).forEach(this::applyOrReport);
+            interleaved.stream().filter(action -> !action.startsWith("place")).forEach(this::applyOrReport);
             return;
         }
         JsonNode all = CaptureFiles.json(folder, capture);
@@ -236,8 +236,8 @@ final class ExchangeReplay {
     /** Sets a placement override before the real CLI runs, so that a step-down elects the captured leader. */
     private void applyPlacementHint(String action) {
         if (action.startsWith("lead ")) {
-            applyAction("wish - " + action.substring(action.lastIndexOf(' ') + 1));
-        } else if (action.startsWith("wish ")) {
+            applyAction("place - " + action.substring(action.lastIndexOf(' ') + 1));
+        } else if (action.startsWith("place ")) {
             applyAction(action);
         }
     }
@@ -419,10 +419,10 @@ final class ExchangeReplay {
      * Applies one session action:
      * <ul>
      *   <li>{@code kill, start, stop, pause, resume, wipe, restart, lame-duck} followed by servers
-     *   <li>{@code wish servers leader|-}, {@code wish none}: set or clear the placement and leader override
+     *   <li>{@code place servers leader|-}, {@code place none}: set or clear the placement and leader override
      *   <li>{@code lead group server}: make the server the group's leader
-     *   <li>{@code publish server subject count size}: publish and wait for PubAcks; {@code offer} does not wait
-     *   <li>{@code ask user server subject body}: send a request that was not captured
+     *   <li>{@code publish server subject count size}: publish and wait for PubAcks; {@code publish-async} does not wait
+     *   <li>{@code request user server subject body}: send a request that was not captured
      *   <li>{@code clients server count}: connect idle clients
      *   <li>{@code current group replicas}: wait until the replicas are current
      *   <li>{@code age seconds}: set the cluster's age at time 0
@@ -437,13 +437,13 @@ final class ExchangeReplay {
             case "before" ->
                 before.computeIfAbsent(words[0], name -> new ArrayList<>()).add(rest.split(" ", 2)[1]);
             case "age" -> ageAtStart = Math.round(Double.parseDouble(rest) * SECOND);
-            case "wish" -> overridePlacement(words);
+            case "place" -> overridePlacement(words);
             case "lead" -> forceLeader(words[0], words[1]);
             case "publish" -> publish(words[0], words[1], Long.parseLong(words[2]), Integer.parseInt(words[3]));
-            case "offer" ->
+            case "publish-async" ->
                 publishWithoutAck(words[0], words[1], Integer.parseInt(words[2]), Integer.parseInt(words[3]));
             case "pull" -> pull(words[0], words[1], words[2], Integer.parseInt(words[3]), words[4].equals("ack"));
-            case "ask" -> sendUncapturedRequest(rest.split(" ", 4));
+            case "request" -> sendUncapturedRequest(rest.split(" ", 4));
             case "clients" -> {
                 for (int i = 0; i < Integer.parseInt(words[1]); i++) {
                     connect(words[0], "app");
