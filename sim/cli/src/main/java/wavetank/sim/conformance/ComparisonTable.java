@@ -36,7 +36,7 @@ public final class ComparisonTable {
         return line(
                 c.measurement().name(),
                 c.measurement().title(),
-                c.measurement().machine().label(),
+                c.measurement().load().label(),
                 String.valueOf(s.count()),
                 formatMillis(s.min()),
                 formatMillis(s.quantile(0.25)),

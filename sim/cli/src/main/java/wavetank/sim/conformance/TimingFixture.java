@@ -56,7 +56,7 @@ final class TimingFixture {
     private static final long SETTLE_TIME = 12 * SECOND;
 
     /** The longest timer period in an idle cluster. A random offset within it randomizes the phase of every timer. */
-    private static final long QUORUM_PERIOD = 10 * SECOND;
+    private static final long LONGEST_TIMER_PERIOD = 10 * SECOND;
 
     private static final long WAIT_LIMIT = 5 * MINUTE;
 
@@ -82,14 +82,14 @@ final class TimingFixture {
         return of(servers, MachineLoad.ANY, seed);
     }
 
-    /** Creates a cluster of the given size with the disk latencies of {@code machine}. */
-    static TimingFixture of(int servers, MachineLoad machine, long seed) {
+    /** Creates a cluster of the given size with the disk latencies of {@code load}. */
+    static TimingFixture of(int servers, MachineLoad load, long seed) {
         List<ClusterSpec.Server> specs = new ArrayList<>();
         for (int i = 1; i <= servers; i++) {
             specs.add(ClusterSpec.server("n" + i + "-c1", "C1"));
         }
         TimingFixture fixture =
-                new TimingFixture(new SimCluster(ClusterSpec.of(seed, specs).with(machine.disk())));
+                new TimingFixture(new SimCluster(ClusterSpec.of(seed, specs).with(load.disk())));
         fixture.settle();
         return fixture;
     }
@@ -102,13 +102,13 @@ final class TimingFixture {
         runUntil(() -> streamLeader() != null);
         request(any, "$JS.API.CONSUMER.CREATE." + STREAM + "." + CONSUMER, CREATE_CONSUMER);
         runUntil(() -> consumerLeader() != null);
-        advance(SETTLE_TIME + randomBelow(QUORUM_PERIOD, 0));
+        advance(SETTLE_TIME + randomBelow(LONGEST_TIMER_PERIOD, 0));
     }
 
     private boolean isMetaComplete() {
         SimServer leader = metaLeader();
-        ServerInspector insight = leader == null ? null : leader.inspectorOrNull();
-        RaftView meta = insight == null ? null : insight.meta();
+        ServerInspector inspector = leader == null ? null : leader.inspectorOrNull();
+        RaftView meta = inspector == null ? null : inspector.meta();
         int servers = cluster.servers().size();
         return meta != null && Long.bitCount(meta.peers()) == servers && meta.clusterSize() == servers;
     }
@@ -149,8 +149,8 @@ final class TimingFixture {
     }
 
     static RaftView streamView(SimServer server) {
-        ServerInspector insight = server.inspectorOrNull();
-        StreamNode node = insight == null ? null : insight.stream(ACCOUNT, STREAM);
+        ServerInspector inspector = server.inspectorOrNull();
+        StreamNode node = inspector == null ? null : inspector.stream(ACCOUNT, STREAM);
         RaftMember member = node == null ? null : node.memberOrNull();
         if (member == null) {
             throw new AssertionError("no replica on " + server.name());
@@ -166,14 +166,14 @@ final class TimingFixture {
     // ---- leaders and followers
 
     private interface LeaderPredicate {
-        boolean test(ServerInspector insight);
+        boolean test(ServerInspector inspector);
     }
 
     /** Returns the first server that considers itself leader, or null. This may be a paused, stale leader. */
     private @Nullable SimServer findLeader(LeaderPredicate isLeader) {
         for (SimServer server : cluster.servers()) {
-            ServerInspector insight = server.inspectorOrNull();
-            if (insight != null && isLeader.test(insight)) {
+            ServerInspector inspector = server.inspectorOrNull();
+            if (inspector != null && isLeader.test(inspector)) {
                 return server;
             }
         }
@@ -187,16 +187,16 @@ final class TimingFixture {
 
     @Nullable
     SimServer streamLeader() {
-        return findLeader(insight -> {
-            StreamNode node = insight.stream(ACCOUNT, STREAM);
+        return findLeader(inspector -> {
+            StreamNode node = inspector.stream(ACCOUNT, STREAM);
             return node != null && node.isLeader();
         });
     }
 
     @Nullable
     SimServer consumerLeader() {
-        return findLeader(insight -> {
-            ConsumerNode node = insight.consumer(ACCOUNT, STREAM, CONSUMER);
+        return findLeader(inspector -> {
+            ConsumerNode node = inspector.consumer(ACCOUNT, STREAM, CONSUMER);
             return node != null && node.isLeader();
         });
     }
@@ -214,8 +214,8 @@ final class TimingFixture {
         SimServer leader = requireLeader(streamLeader());
         List<SimServer> followers = new ArrayList<>();
         for (SimServer server : cluster.servers()) {
-            ServerInspector insight = server.inspectorOrNull();
-            if (server != leader && insight != null && insight.stream(ACCOUNT, STREAM) != null) {
+            ServerInspector inspector = server.inspectorOrNull();
+            if (server != leader && inspector != null && inspector.stream(ACCOUNT, STREAM) != null) {
                 followers.add(server);
             }
         }

@@ -10,7 +10,7 @@ import java.util.stream.LongStream;
  * @param name the name used on the command line
  * @param title the start and end events of the timing
  * @param servers the cluster size
- * @param machine the machine load during the real samples
+ * @param load the machine load during the real samples
  * @param seedDivisor divisor for the requested number of seeds; greater than 1 for long trials
  * @param note caveats about the real samples, or empty
  */
@@ -18,7 +18,7 @@ public record TimingMeasurement(
         String name,
         String title,
         int servers,
-        MachineLoad machine,
+        MachineLoad load,
         int seedDivisor,
         SampleSource real,
         Trial trial,
@@ -40,8 +40,8 @@ public record TimingMeasurement(
         long time(TimingFixture fixture);
     }
 
-    private static final String REMOVALS = "f-stream-peer-remove-T5";
-    private static final String ADVISORY = "to_advisory_timestamp_ms";
+    private static final String PEER_REMOVE_SAMPLES = "f-stream-peer-remove-T5";
+    private static final String ADVISORY_COLUMN = "to_advisory_timestamp_ms";
 
     /** Number of consecutive follower restarts on one cluster, as in the first real series. */
     private static final int RESTARTS = 30;
@@ -89,55 +89,60 @@ public record TimingMeasurement(
                             3,
                             "c-stream-step-down-T3",
                             TimingTrials::stepDownStream)
-                    .withMachine(MachineLoad.BUSY),
+                    .withLoad(MachineLoad.BUSY),
             untilAdvisory(
                             "c-T5",
                             "stream step-down, new leader",
                             5,
                             "c-stream-step-down-T5",
                             TimingTrials::stepDownStream)
-                    .withMachine(MachineLoad.BUSY),
+                    .withLoad(MachineLoad.BUSY),
             untilAdvisory("d-T3", "meta step-down, new leader", 3, "d-meta-step-down-T3", TimingTrials::stepDownMeta)
-                    .withMachine(MachineLoad.BUSY),
+                    .withLoad(MachineLoad.BUSY),
             untilAdvisory(
                             "d-T3q",
                             "meta step-down, new leader",
                             3,
                             "d-meta-step-down-quiet-T3",
                             TimingTrials::stepDownMeta)
-                    .withMachine(MachineLoad.QUIET),
+                    .withLoad(MachineLoad.QUIET),
             untilAdvisory("d-T5", "meta step-down, new leader", 5, "d-meta-step-down-T5", TimingTrials::stepDownMeta)
-                    .withMachine(MachineLoad.BUSY),
+                    .withLoad(MachineLoad.BUSY),
             untilAdvisory(
                             "e-T3",
                             "consumer step-down, new leader",
                             3,
                             "e-consumer-step-down-T3",
                             TimingTrials::stepDownConsumer)
-                    .withMachine(MachineLoad.BUSIEST),
+                    .withLoad(MachineLoad.BUSIEST),
             untilAdvisory(
                             "e-T3q",
                             "consumer step-down, new leader",
                             3,
                             "e-consumer-step-down-quiet-T3",
                             TimingTrials::stepDownConsumer)
-                    .withMachine(MachineLoad.QUIET),
+                    .withLoad(MachineLoad.QUIET),
             untilAdvisory(
                             "e-T5",
                             "consumer step-down, new leader",
                             5,
                             "e-consumer-step-down-T5",
                             TimingTrials::stepDownConsumer)
-                    .withMachine(MachineLoad.BUSY),
+                    .withLoad(MachineLoad.BUSY),
             untilAdvisory(
                             "e-T5q",
                             "consumer step-down, new leader",
                             5,
                             "e-consumer-step-down-quiet-T5",
                             TimingTrials::stepDownConsumer)
-                    .withMachine(MachineLoad.QUIET),
+                    .withLoad(MachineLoad.QUIET),
             peerRemove(
-                    "f-0", 0, 1, REMOVALS, "f-stream-peer-remove-loaded-T5", "f-stream-peer-remove-quiet-moments-T5"),
+                    "f-0",
+                    0,
+                    1,
+                    PEER_REMOVE_SAMPLES,
+                    "f-stream-peer-remove-loaded-T5",
+                    "f-stream-peer-remove-quiet-moments-T5"),
             new TimingMeasurement(
                     "f-0any",
                     "peer-remove at a random time, current",
@@ -147,8 +152,8 @@ public record TimingMeasurement(
                     new SampleSource(List.of("f-stream-peer-remove-any-time-T5"), "replacement_current_ms", "0"),
                     single(TimingTrials::peerRemoveAtAnyTime),
                     note("f-0any")),
-            peerRemove("f-10k", 10_000, 10, REMOVALS),
-            peerRemove("f-100k", 100_000, 100, REMOVALS),
+            peerRemove("f-10k", 10_000, 10, PEER_REMOVE_SAMPLES),
+            peerRemove("f-100k", 100_000, 100, PEER_REMOVE_SAMPLES),
             followerRestart("g", 0, "g-follower-restart-after-missing-T3", "g-follower-restart-after-missing-other-T3"),
             followerRestart(
                     "g2",
@@ -180,11 +185,11 @@ public record TimingMeasurement(
 
     private static TimingMeasurement untilAdvisory(
             String name, String title, int servers, String file, SingleTrial trial) {
-        SampleSource real = new SampleSource(List.of(file), ADVISORY, "");
+        SampleSource real = new SampleSource(List.of(file), ADVISORY_COLUMN, "");
         return new TimingMeasurement(name, title, servers, MachineLoad.ANY, 1, real, single(trial), note(name));
     }
 
-    private TimingMeasurement withMachine(MachineLoad other) {
+    private TimingMeasurement withLoad(MachineLoad other) {
         return new TimingMeasurement(name, title, servers, other, seedDivisor, real, trial, note);
     }
 
@@ -236,7 +241,7 @@ public record TimingMeasurement(
 
     /** Runs the trial with a seed and returns the times in ms. Every seed yields the same number of times. */
     public double[] times(long seed) {
-        return LongStream.of(trial.times(TimingFixture.of(servers, machine, seed)))
+        return LongStream.of(trial.times(TimingFixture.of(servers, load, seed)))
                 .mapToDouble(TimingFixture::toMillis)
                 .toArray();
     }

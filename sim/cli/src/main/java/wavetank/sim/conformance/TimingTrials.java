@@ -27,7 +27,7 @@ final class TimingTrials {
     private static final long MESSAGES_PER_SNAPSHOT = 7_300;
 
     /** Message count from which a trial fills the leader's log enough for four catch-up rounds. */
-    private static final int FOUR_ROUNDS_FROM = 100_000;
+    private static final int FOUR_ROUNDS_MIN_MESSAGES = 100_000;
 
     /** A log size that needs more than three catch-up rounds of 2 MiB. A random amount is added to it. */
     private static final long FOUR_ROUNDS_MIN_BYTES = 6_600_000;
@@ -97,7 +97,7 @@ final class TimingTrials {
         SimServer leader = TimingFixture.requireLeader(fixture.streamLeader());
         if (messages > 0) {
             fixture.publish(leader, messages);
-            if (messages >= FOUR_ROUNDS_FROM) {
+            if (messages >= FOUR_ROUNDS_MIN_MESSAGES) {
                 fixture.fillLog(leader, FOUR_ROUNDS_MIN_BYTES + fixture.randomBelow(FOUR_ROUNDS_SPREAD_BYTES, 4));
             }
             fixture.advance(2 * SECOND + fixture.randomBelow(SECOND, 1));

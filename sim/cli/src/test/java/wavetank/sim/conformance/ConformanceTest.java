@@ -58,7 +58,7 @@ final class ConformanceTest {
      */
     @Tag("campaign")
     @Test
-    void someReplacementsMissTheFirstEntryOfTheirLeader() {
+    void someReplacementsCatchUpOneHeartbeatLater() {
         TimingMeasurement measurement = named("f-0");
         long fast = LongStream.rangeClosed(1, SEEDS)
                 .filter(seed -> measurement.times(seed)[0] < 1_600)

@@ -125,12 +125,12 @@ final class CauseLog implements ClusterObserver {
     public void afterStep(long now, String group, RaftView view) {
         Cause newest = recentEvents(group, view.self()).peekLast();
         if (newest == null || newest.step != steps.getAsLong()) {
-            boolean isRequested = lastExternal != null && lastExternal.time == now;
-            String description = isRequested ? "handles an external event" : "a timer fires";
+            boolean isExternal = lastExternal != null && lastExternal.time == now;
+            String description = isExternal ? "handles an external event" : "a timer fires";
             remember(
                     group,
                     view.self(),
-                    record(now, view.self(), group + ": " + description, isRequested ? lastExternal : null));
+                    record(now, view.self(), group + ": " + description, isExternal ? lastExternal : null));
         }
     }
 

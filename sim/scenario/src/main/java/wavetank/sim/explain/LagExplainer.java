@@ -82,11 +82,11 @@ final class LagExplainer {
         if (leader == peer) {
             return "current: it is the leader";
         }
-        ServerInspector insight = leader.inspectorOrNull();
-        if (leaderView == null || insight == null) {
+        ServerInspector inspector = leader.inspectorOrNull();
+        if (leaderView == null || inspector == null) {
             return "current: it is the only replica";
         }
-        String offline = insight.considersOffline(peer.index()) ? "offline and " : "";
+        String offline = inspector.considersOffline(peer.index()) ? "offline and " : "";
         long sinceContact = context.cluster().now() - leaderView.lastContact(peer.index());
         if (pendingCatchupMessages(group, peer, leader) > 0) {
             return offline + "outdated: a stream catch-up is in progress";
@@ -165,8 +165,8 @@ final class LagExplainer {
     }
 
     private @Nullable StreamNode replica(SimServer server, GroupRef.Stream stream) {
-        ServerInspector insight = server.inspectorOrNull();
-        return insight == null ? null : insight.stream(context.account(stream.name()), stream.name());
+        ServerInspector inspector = server.inspectorOrNull();
+        return inspector == null ? null : inspector.stream(context.account(stream.name()), stream.name());
     }
 
     private long pendingCatchupMessages(GroupRef group, SimServer peer, SimServer leader) {

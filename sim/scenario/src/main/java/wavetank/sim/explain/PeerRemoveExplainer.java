@@ -30,9 +30,9 @@ final class PeerRemoveExplainer {
     private static final int MAX_LISTED = 4;
 
     /** Time allowed for reassigning the assets. Catch-up of the new replicas may take longer. */
-    private static final long ASSIGNED_WITHIN = 30 * Micros.SECOND;
+    private static final long REASSIGNMENT_TIMEOUT = 30 * Micros.SECOND;
 
-    private static final long CAUGHT_UP_WITHIN = 10 * Micros.MINUTE;
+    private static final long CATCH_UP_TIMEOUT = 10 * Micros.MINUTE;
     private static final long MIN_POLL_INTERVAL = 5 * Micros.MILLISECOND;
     private static final Pattern ERROR = Pattern.compile("\"err_code\":(\\d+),\"description\":\"([^\"]*)\"");
 
@@ -193,13 +193,13 @@ final class PeerRemoveExplainer {
 
     /** Runs until the assets are reassigned, then until the new replicas are current. */
     private void settle(ExplainContext.Fork fork, SortedSet<String> hadQuorum, BooleanSupplier isReassigned) {
-        boolean replaced = await(fork, isReassigned, ASSIGNED_WITHIN);
+        boolean replaced = await(fork, isReassigned, REASSIGNMENT_TIMEOUT);
         recordQuorumRisks(fork, hadQuorum);
         if (!replaced) {
             facts.put("settled", false);
         }
         boolean caughtUp = await(
-                fork, () -> fork.allGroups().stream().allMatch(g -> isCaughtUp(fork, g, hadQuorum)), CAUGHT_UP_WITHIN);
+                fork, () -> fork.allGroups().stream().allMatch(g -> isCaughtUp(fork, g, hadQuorum)), CATCH_UP_TIMEOUT);
         facts.put("copied", caughtUp);
     }
 
@@ -259,10 +259,10 @@ final class PeerRemoveExplainer {
     }
 
     private static @Nullable StreamNode node(ExplainContext fork, GroupRef group, @Nullable SimServer server) {
-        ServerInspector insight = server == null ? null : server.inspectorOrNull();
-        return insight == null || !(group instanceof GroupRef.Stream stream)
+        ServerInspector inspector = server == null ? null : server.inspectorOrNull();
+        return inspector == null || !(group instanceof GroupRef.Stream stream)
                 ? null
-                : insight.stream(fork.account(stream.name()), stream.name());
+                : inspector.stream(fork.account(stream.name()), stream.name());
     }
 
     /** Returns whether every stream that had a replica on the removed server has a new assignment. */

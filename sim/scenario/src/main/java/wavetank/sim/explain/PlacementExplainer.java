@@ -219,21 +219,21 @@ final class PlacementExplainer {
 
     // ---- server table
 
-    private ServerInspector insight() {
-        ServerInspector insight = metaLeader().inspectorOrNull();
-        if (insight == null) {
+    private ServerInspector metaLeaderInspector() {
+        ServerInspector inspector = metaLeader().inspectorOrNull();
+        if (inspector == null) {
             throw new InvalidQuestionException(
                     "cannot place a stream: the meta group has no leader (see: explain quorum)");
         }
-        return insight;
+        return inspector;
     }
 
     private List<ServerView> views(Storage storage) {
-        return insight().placementViews(storage);
+        return metaLeaderInspector().placementViews(storage);
     }
 
     private PlacementResult select(PlacementSpec spec, int count, List<ServerView> views) {
-        ServerInspector insight = insight();
+        ServerInspector inspector = metaLeaderInspector();
         return PeerSelector.select(
                 new PlacementRequest(
                         count,
@@ -244,8 +244,8 @@ final class PlacementExplainer {
                         List.of(),
                         0,
                         List.of(),
-                        insight.uniqueTag(),
-                        insight.maxHaAssets()),
+                        inspector.uniqueTag(),
+                        inspector.maxHaAssets()),
                 views);
     }
 

@@ -70,8 +70,8 @@ final class QuorumLossImpact {
 
     private boolean reportsLeaderless(SimServer server) {
         RaftView view = context.view(server, group);
-        ServerInspector insight = server.inspectorOrNull();
-        return view != null && insight != null && insight.considersLeaderless(view);
+        ServerInspector inspector = server.inspectorOrNull();
+        return view != null && inspector != null && inspector.considersLeaderless(view);
     }
 
     private String stepDownRange() {
@@ -87,7 +87,7 @@ final class QuorumLossImpact {
         if (meta == null) {
             return "with error 10008 by servers that have no meta leader, and times out otherwise";
         }
-        boolean isKnown = context.peers(group).stream().allMatch(peer -> meta.considersOffline(peer.index()));
-        return "by the meta leader with error " + error + (isKnown ? "" : " once it considers all replicas offline");
+        boolean allOffline = context.peers(group).stream().allMatch(peer -> meta.considersOffline(peer.index()));
+        return "by the meta leader with error " + error + (allOffline ? "" : " once it considers all replicas offline");
     }
 }

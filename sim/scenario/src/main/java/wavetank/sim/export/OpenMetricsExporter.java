@@ -69,7 +69,7 @@ public final class OpenMetricsExporter extends NoOpOutput implements RunExporter
     public void attach(ScenarioRun scenarioRun) {
         run = scenarioRun;
         scenarioRun.addObserver(this);
-        scenarioRun.afterEach(() -> {
+        scenarioRun.onEachEvent(() -> {
             if (sampler.isDue(scenarioRun.time())) {
                 sample(scenarioRun);
             }
@@ -103,10 +103,10 @@ public final class OpenMetricsExporter extends NoOpOutput implements RunExporter
                     labels("server_id", server.name(), "server_name", server.name(), "cluster", server.cluster());
             put(MetricFamily.SERVER_UP, labels, server.isRunning() ? 1 : 0);
             JetStreamServer process = server.serverOrNull();
-            ServerInspector insight = server.inspectorOrNull();
-            if (process != null && insight != null) {
+            ServerInspector inspector = server.inspectorOrNull();
+            if (process != null && inspector != null) {
                 sample(process.monitor().variables(), labels);
-                sample(insight, labels);
+                sample(inspector, labels);
             }
         }
         scenarioRun.inspector().allGroups().forEach(group -> sample(scenarioRun, group));

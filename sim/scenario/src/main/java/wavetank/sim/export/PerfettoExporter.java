@@ -76,7 +76,7 @@ public final class PerfettoExporter extends NoOpOutput implements RunExporter, C
     public void attach(ScenarioRun scenarioRun) {
         run = scenarioRun;
         scenarioRun.addObserver(this);
-        scenarioRun.afterEach(() -> sample(scenarioRun));
+        scenarioRun.onEachEvent(() -> sample(scenarioRun));
     }
 
     // ---- cluster events, in cluster time

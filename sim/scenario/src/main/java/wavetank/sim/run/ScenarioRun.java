@@ -221,7 +221,7 @@ public final class ScenarioRun {
      * Registers a callback that runs after every event from t0 on. It must not modify the cluster. Call before the run
      * starts.
      */
-    public void afterEach(Runnable callback) {
+    public void onEachEvent(Runnable callback) {
         Runnable before = afterEachEvent;
         afterEachEvent = () -> {
             before.run();
@@ -254,12 +254,12 @@ public final class ScenarioRun {
      * @param answers scripted answers to the command's prompts; if there are none, the configured prompter is used
      */
     public CommandResult nats(String line, String... answers) {
-        List<String> given = List.of(answers);
+        List<String> scriptedAnswers = List.of(answers);
         return commands.run(
                 "nats " + line,
                 ShellWords.split(line),
                 Optional.empty(),
-                given.isEmpty() ? Optional.empty() : Optional.of(given));
+                scriptedAnswers.isEmpty() ? Optional.empty() : Optional.of(scriptedAnswers));
     }
 
     /**

@@ -72,7 +72,7 @@ final class DeterminismTest {
     }
 
     @Test
-    void languageCharsetTimeZoneAndHashCodesOfTheJvmChangeNothing() throws IOException, InterruptedException {
+    void runIsIndependentOfLocaleCharsetTimeZoneAndHashCodes() throws IOException, InterruptedException {
         String other = runInNewJvm(
                 FILE,
                 "-Duser.language=tr",

@@ -76,7 +76,7 @@ final class FailingStepsTest {
     }
 
     @Test
-    void shownCommandMayFail() {
+    void failingShowCommandDoesNotFailRun() {
         assertThat(run("  - show: nats stream info NOPE\n")).isEqualTo(RunResult.Verdict.PASS);
     }
 
@@ -123,7 +123,7 @@ final class FailingStepsTest {
     }
 
     @Test
-    void conditionThatIsNotMetInTimeIsUnmet() {
+    void conditionThatTimesOutFailsRun() {
         assertThat(run("  - {when: ORDERS has no leader, within: 2s}\n")).isEqualTo(RunResult.Verdict.FAIL);
         assertThat(recorder.failures()).containsExactly("when: ORDERS has no leader: timed out after 2s");
     }
@@ -161,7 +161,7 @@ final class FailingStepsTest {
     }
 
     @Test
-    void conditionThatTheRunDoesNotWaitForIsNotUnmet() {
+    void conditionStillPendingAtStopTimeDoesNotFail() {
         Scenario scenario =
                 ScenarioReader.read("failing.yaml", HEAD + "  - {when: ORDERS has no leader, within: 2s}\n");
         ScenarioRun run = new ScenarioRun(scenario, 1, CliStyle.MODERN, recorder);

@@ -30,7 +30,7 @@ final class HeartbeatSkippingTest {
 
     private static final int MIN_SCENARIOS = 10;
 
-    private static final String QUIET = ClusterFixture.FIVE_WITH_ORDERS
+    private static final String MOSTLY_IDLE = ClusterFixture.FIVE_WITH_ORDERS
             + """
             timeline:
               - {at: 10m, kill: leader of ORDERS}
@@ -58,13 +58,13 @@ final class HeartbeatSkippingTest {
     }
 
     @Test
-    void aQuietHourPrintsTheSame() {
-        compare(ScenarioReader.read("quiet.yaml", QUIET), 7);
+    void idleHourOutputIsUnchanged() {
+        compare(ScenarioReader.read("quiet.yaml", MOSTLY_IDLE), 7);
     }
 
     @Test
-    void aTraceHasEveryHeartbeatOfAQuietHour() {
-        Scenario scenario = ScenarioReader.read("quiet.yaml", QUIET);
+    void traceIncludesSkippedHeartbeats() {
+        Scenario scenario = ScenarioReader.read("quiet.yaml", MOSTLY_IDLE);
         StringBuilder trace = new StringBuilder();
         StringBuilder expanded = new StringBuilder();
         String untraced = outputOf(scenario, 7, run -> {});
@@ -78,14 +78,14 @@ final class HeartbeatSkippingTest {
     }
 
     @Test
-    void administrationPrintsTheSame() {
+    void administrationScenarioOutputIsUnchanged() {
         compare(RunResources.scenario("administration.yaml"), 7);
     }
 
     @Tag("campaign")
     @ParameterizedTest
     @MethodSource("scenarios")
-    void scenariosPrintTheSame(Path file) throws IOException {
+    void scenarioOutputIsUnchanged(Path file) throws IOException {
         compare(ScenarioReader.read(file.toString(), Files.readString(file)), 1);
     }
 

@@ -42,7 +42,7 @@ final class TreeShrinkerTest {
     }
 
     @Test
-    void findsTwoOfAHundredWithoutTryingEachPair() {
+    void isolatesTwoOfHundredElementsInFewTrials() {
         String text = "["
                 + String.join(
                         ", ", IntStream.range(100, 200).mapToObj(i -> "i" + i).toList()) + "]";

@@ -111,8 +111,7 @@ public final class ConformanceCommand implements Callable<Integer> {
             out.writeStringProperty("type", "conformance");
             out.writeStringProperty("name", comparison.measurement().name());
             out.writeStringProperty("title", comparison.measurement().title());
-            out.writeStringProperty(
-                    "machine", comparison.measurement().machine().label());
+            out.writeStringProperty("machine", comparison.measurement().load().label());
             out.writeStringProperty("unit", "ms");
             writeQuantiles(out, "wavetank", comparison.simulated());
             writeQuantiles(out, "real", comparison.real());

@@ -51,11 +51,11 @@ public final class ClusterInspector {
         SimServer best = null;
         long bestTerm = -1;
         for (SimServer server : cluster.servers()) {
-            ServerInspector insight = server.inspectorOrNull();
-            if (insight == null || !isLeader(insight, group)) {
+            ServerInspector inspector = server.inspectorOrNull();
+            if (inspector == null || !isLeader(inspector, group)) {
                 continue;
             }
-            RaftView view = view(insight, group);
+            RaftView view = view(inspector, group);
             long term = view == null ? 0 : view.term();
             if (term > bestTerm) {
                 best = server;
@@ -65,31 +65,31 @@ public final class ClusterInspector {
         return Optional.ofNullable(best);
     }
 
-    private boolean isLeader(ServerInspector insight, GroupRef group) {
+    private boolean isLeader(ServerInspector inspector, GroupRef group) {
         if (group instanceof GroupRef.Meta) {
-            return insight.isMetaLeader();
+            return inspector.isMetaLeader();
         }
         if (group instanceof GroupRef.Stream stream) {
-            StreamNode node = insight.stream(account(stream.name()), stream.name());
+            StreamNode node = inspector.stream(account(stream.name()), stream.name());
             return node != null && node.isLeader();
         }
         GroupRef.Consumer consumer = (GroupRef.Consumer) group;
-        ConsumerNode node = insight.consumer(account(consumer.stream()), consumer.stream(), consumer.name());
+        ConsumerNode node = inspector.consumer(account(consumer.stream()), consumer.stream(), consumer.name());
         return node != null && node.isLeader();
     }
 
     /** Returns the group's Raft node on a server, or null. */
-    private @Nullable RaftView view(ServerInspector insight, GroupRef group) {
+    private @Nullable RaftView view(ServerInspector inspector, GroupRef group) {
         if (group instanceof GroupRef.Meta) {
-            return insight.meta();
+            return inspector.meta();
         }
         RaftMember member;
         if (group instanceof GroupRef.Stream stream) {
-            StreamNode node = insight.stream(account(stream.name()), stream.name());
+            StreamNode node = inspector.stream(account(stream.name()), stream.name());
             member = node == null ? null : node.memberOrNull();
         } else {
             GroupRef.Consumer consumer = (GroupRef.Consumer) group;
-            ConsumerNode node = insight.consumer(account(consumer.stream()), consumer.stream(), consumer.name());
+            ConsumerNode node = inspector.consumer(account(consumer.stream()), consumer.stream(), consumer.name());
             member = node == null ? null : node.memberOrNull();
         }
         return member == null ? null : member.view();
@@ -100,14 +100,14 @@ public final class ClusterInspector {
      * not replicated.
      */
     public @Nullable RaftView view(SimServer server, GroupRef group) {
-        ServerInspector insight = server.inspectorOrNull();
-        return insight == null ? null : view(insight, group);
+        ServerInspector inspector = server.inspectorOrNull();
+        return inspector == null ? null : view(inspector, group);
     }
 
     /** Returns the leader's Raft node, or null if the group has no leader or is not replicated. */
     public @Nullable RaftView leaderView(GroupRef group) {
-        ServerInspector insight = leaderInsight(group);
-        return insight == null ? null : view(insight, group);
+        ServerInspector inspector = leaderInspector(group);
+        return inspector == null ? null : view(inspector, group);
     }
 
     // ---- assignments
@@ -135,10 +135,10 @@ public final class ClusterInspector {
         ServerInspector best = null;
         long bestIndex = -1;
         for (SimServer server : cluster.servers()) {
-            ServerInspector insight = server.inspectorOrNull();
-            RaftView meta = insight == null ? null : insight.meta();
-            if (insight != null && meta != null && meta.applied() > bestIndex) {
-                best = insight;
+            ServerInspector inspector = server.inspectorOrNull();
+            RaftView meta = inspector == null ? null : inspector.meta();
+            if (inspector != null && meta != null && meta.applied() > bestIndex) {
+                best = inspector;
                 bestIndex = meta.applied();
             }
         }
@@ -175,7 +175,7 @@ public final class ClusterInspector {
      */
     public List<SimServer> peers(GroupRef group) {
         if (group instanceof GroupRef.Meta) {
-            ServerInspector leader = leaderInsight(group);
+            ServerInspector leader = leaderInspector(group);
             ServerInspector source = leader == null ? mostUpToDateServer() : leader;
             RaftView view = source == null ? null : source.meta();
             return servers(view == null ? 0 : view.peers());
@@ -223,45 +223,45 @@ public final class ClusterInspector {
 
     /** Returns whether the group has a leader that considers every assigned peer current and not catching up. */
     public boolean isCurrent(GroupRef group) {
-        ServerInspector insight = leaderInsight(group);
-        if (insight == null) {
+        ServerInspector inspector = leaderInspector(group);
+        if (inspector == null) {
             return false;
         }
         List<SimServer> peers = peers(group);
-        RaftView view = view(insight, group);
+        RaftView view = view(inspector, group);
         if (view == null) {
             return peers.size() <= 1;
         }
         for (SimServer peer : peers) {
-            if (!isCurrent(insight, view, group, peer.index())) {
+            if (!isCurrent(inspector, view, group, peer.index())) {
                 return false;
             }
         }
         return true;
     }
 
-    private @Nullable ServerInspector leaderInsight(GroupRef group) {
+    private @Nullable ServerInspector leaderInspector(GroupRef group) {
         return leader(group).map(SimServer::inspectorOrNull).orElse(null);
     }
 
     private boolean isUpToDate(RaftView view, int peer) {
-        long silenceMicros = cluster.now() - view.lastContact(peer);
+        long sinceContactMicros = cluster.now() - view.lastContact(peer);
         return peer == view.self()
                 || (view.isPeerCurrent(peer, cluster.now())
                         && view.lastContact(peer) >= 0
-                        && silenceMicros <= 10_000_000);
+                        && sinceContactMicros <= 10_000_000);
     }
 
     /** Returns whether the leader considers the peer current and is not sending it catch-up messages. */
     public boolean isCurrent(GroupRef group, int peer) {
-        ServerInspector insight = leaderInsight(group);
-        RaftView view = insight == null ? null : view(insight, group);
-        return insight != null && view != null && isCurrent(insight, view, group, peer);
+        ServerInspector inspector = leaderInspector(group);
+        RaftView view = inspector == null ? null : view(inspector, group);
+        return inspector != null && view != null && isCurrent(inspector, view, group, peer);
     }
 
-    /** Checks one peer against the leader's {@code insight} and {@code view}. */
-    private boolean isCurrent(ServerInspector insight, RaftView view, GroupRef group, int peer) {
-        StreamNode stream = group instanceof GroupRef.Stream s ? insight.stream(account(s.name()), s.name()) : null;
+    /** Checks one peer against the leader's {@code inspector} and {@code view}. */
+    private boolean isCurrent(ServerInspector inspector, RaftView view, GroupRef group, int peer) {
+        StreamNode stream = group instanceof GroupRef.Stream s ? inspector.stream(account(s.name()), s.name()) : null;
         boolean member = (view.peers() & (1L << peer)) != 0;
         return member && isUpToDate(view, peer) && (stream == null || stream.catchupLag(peer) == 0);
     }
@@ -276,8 +276,8 @@ public final class ClusterInspector {
     public long metaIndex() {
         long highest = -1;
         for (SimServer server : cluster.servers()) {
-            ServerInspector insight = server.inspectorOrNull();
-            RaftView meta = insight == null ? null : insight.meta();
+            ServerInspector inspector = server.inspectorOrNull();
+            RaftView meta = inspector == null ? null : inspector.meta();
             highest = meta == null ? highest : Math.max(highest, meta.applied());
         }
         return highest;
@@ -312,7 +312,7 @@ public final class ClusterInspector {
     public Optional<StreamNode> leaderReplica(String stream) {
         return leader(new GroupRef.Stream(stream))
                 .map(SimServer::inspectorOrNull)
-                .map(insight -> insight.stream(account(stream), stream));
+                .map(inspector -> inspector.stream(account(stream), stream));
     }
 
     /** Returns whether the meta leader considers the server offline. */
@@ -327,8 +327,8 @@ public final class ClusterInspector {
     public List<StreamNode> replicas(String stream) {
         List<StreamNode> replicas = new ArrayList<>();
         for (SimServer server : cluster.servers()) {
-            ServerInspector insight = server.inspectorOrNull();
-            StreamNode node = insight == null ? null : insight.stream(account(stream), stream);
+            ServerInspector inspector = server.inspectorOrNull();
+            StreamNode node = inspector == null ? null : inspector.stream(account(stream), stream);
             if (node != null) {
                 replicas.add(node);
             }
@@ -337,7 +337,7 @@ public final class ClusterInspector {
     }
 
     /** Returns whether a running replica has yet to apply entries that the stream's leader has committed. */
-    public boolean isAnyBehind(String stream) {
+    public boolean isAnyReplicaBehind(String stream) {
         RaftView leader = leaderView(new GroupRef.Stream(stream));
         return leader != null && replicas(stream).stream().anyMatch(replica -> isBehind(replica, leader));
     }

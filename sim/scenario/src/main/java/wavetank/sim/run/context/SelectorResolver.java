@@ -38,8 +38,8 @@ public final class SelectorResolver {
         if (selector instanceof ServerSelector.Server server) {
             SimServer found = context.cluster().server(server.name());
             return found == null ? List.of() : List.of(found);
-        } else if (selector instanceof ServerSelector.Union several) {
-            return union(several.members());
+        } else if (selector instanceof ServerSelector.Union union) {
+            return union(union.members());
         } else if (selector instanceof ServerSelector.All) {
             return List.copyOf(all);
         } else if (selector instanceof ServerSelector.One) {

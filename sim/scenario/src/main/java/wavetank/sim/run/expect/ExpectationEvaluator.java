@@ -261,7 +261,7 @@ public final class ExpectationEvaluator {
         if (!context.await(() -> describeReplicaDifference(stream).isEmpty(), COMMIT_PROPAGATION_TIMEOUT) && settled) {
             context.await(
                     () -> describeReplicaDifference(stream).isEmpty()
-                            || !context.inspector().isAnyBehind(stream),
+                            || !context.inspector().isAnyReplicaBehind(stream),
                     ConvergenceCheck.CATCH_UP_TIMEOUT);
         }
         String difference = describeReplicaDifference(stream);

@@ -25,7 +25,7 @@ public final class DiskFaultBudget {
      * Maps the index of each damaged server to its start count at the time of the damage, or to
      * {@link Integer#MAX_VALUE} if it never recovers.
      */
-    private final SortedMap<Integer, Integer> damagedInRun = new TreeMap<>();
+    private final SortedMap<Integer, Integer> damagedAtIncarnation = new TreeMap<>();
 
     DiskFaultBudget(RunContext context) {
         this.context = context;
@@ -38,14 +38,14 @@ public final class DiskFaultBudget {
 
     /** Returns whether damaging these servers would exceed the budget. If not, records them as damaged. */
     boolean rejects(Action.DiskFault diskFault, List<SimServer> servers) {
-        damagedInRun
+        damagedAtIncarnation
                 .entrySet()
                 .removeIf(entry -> hasRecovered(context.cluster().servers().get(entry.getKey()), entry.getValue()));
         if (budget == Budget.RECOVERABLE && !leavesIntactMajority(servers)) {
             return true;
         }
         boolean permanent = diskFault.file() == FileKind.MESSAGE_BLOCKS;
-        servers.forEach(s -> damagedInRun.put(
+        servers.forEach(s -> damagedAtIncarnation.put(
                 s.index(), permanent && !s.profile().discardsCorruptReplicas() ? Integer.MAX_VALUE : s.incarnation()));
         return false;
     }
@@ -62,7 +62,7 @@ public final class DiskFaultBudget {
                             ? context.cluster().servers()
                             : context.inspector().peers(group));
             int peerCount = peers.size();
-            peers.removeIf(peer -> newlyDamaged.contains(peer) || damagedInRun.containsKey(peer.index()));
+            peers.removeIf(peer -> newlyDamaged.contains(peer) || damagedAtIncarnation.containsKey(peer.index()));
             if (2 * peers.size() <= peerCount) {
                 return false;
             }

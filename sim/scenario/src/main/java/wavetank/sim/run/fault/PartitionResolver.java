@@ -31,8 +31,8 @@ final class PartitionResolver {
         List<List<SimServer>> groups = new ArrayList<>();
         if (partition.layout() instanceof PartitionLayout.Groups explicit) {
             explicit.groups().forEach(g -> groups.add(selectors.resolve(g)));
-        } else if (partition.layout() instanceof PartitionLayout.Separated apart) {
-            groups.add(selectors.resolve(apart.servers()));
+        } else if (partition.layout() instanceof PartitionLayout.Separated separated) {
+            groups.add(selectors.resolve(separated.servers()));
         }
         groups.add(context.cluster().servers().stream()
                 .filter(s -> groups.stream().noneMatch(g -> g.contains(s)))

@@ -159,10 +159,10 @@ public final class ProgressCheck {
 
     private @Nullable StreamNode leader(StreamAssignment stream) {
         for (SimServer server : context.cluster().servers()) {
-            ServerInspector insight = server.inspectorOrNull();
-            StreamNode node = insight == null ? null : insight.stream(stream.account(), stream.name());
-            if (insight != null && node != null && node.isLeader()) {
-                return insight.isFull(node.config().storage()) ? null : node;
+            ServerInspector inspector = server.inspectorOrNull();
+            StreamNode node = inspector == null ? null : inspector.stream(stream.account(), stream.name());
+            if (inspector != null && node != null && node.isLeader()) {
+                return inspector.isFull(node.config().storage()) ? null : node;
             }
         }
         return null;
@@ -170,9 +170,10 @@ public final class ProgressCheck {
 
     private @Nullable ConsumerNode leader(ConsumerAssignment consumer) {
         for (SimServer server : context.cluster().servers()) {
-            ServerInspector insight = server.inspectorOrNull();
-            ConsumerNode node =
-                    insight == null ? null : insight.consumer(consumer.account(), consumer.stream(), consumer.name());
+            ServerInspector inspector = server.inspectorOrNull();
+            ConsumerNode node = inspector == null
+                    ? null
+                    : inspector.consumer(consumer.account(), consumer.stream(), consumer.name());
             if (node != null && node.isLeader()) {
                 return node;
             }

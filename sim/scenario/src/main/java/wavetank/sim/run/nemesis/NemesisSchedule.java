@@ -24,14 +24,14 @@ final class NemesisSchedule {
     record ScheduledFault(long number, NemesisSpec.FaultType fault, long at) {}
 
     /** Keys of the random draws. They are negative so that they cannot collide with the draws for selectors. */
-    private static final long SEED_FAULTS = -1;
+    private static final long ENABLED_FAULTS = -1;
 
     private static final long RATE = -2;
     private static final long CALM_PERIOD = -3;
     private static final long PERIOD_FAULTS = -4;
     private static final long GAP = -5;
     private static final long FAULT_KIND = -6;
-    private static final long DETAIL = -7;
+    private static final long PARAMETER = -7;
 
     private static final double CALM_PROBABILITY = 0.25;
 
@@ -56,7 +56,7 @@ final class NemesisSchedule {
         this.random = random;
         this.until = until;
         this.at = spec.quietMicros();
-        this.faults = spec.swarm() ? randomSubset(spec.faults(), SEED_FAULTS, 0) : spec.faults();
+        this.faults = spec.swarm() ? randomSubset(spec.faults(), ENABLED_FAULTS, 0) : spec.faults();
     }
 
     /**
@@ -80,7 +80,7 @@ final class NemesisSchedule {
 
     /** Returns a uniform value in [0, bound) for one parameter of a scheduled fault. */
     int drawParameter(ScheduledFault scheduled, int parameterIndex, int bound) {
-        return (int) random.below(bound, RandomStream.NEMESIS, DETAIL, scheduled.number(), parameterIndex);
+        return (int) random.below(bound, RandomStream.NEMESIS, PARAMETER, scheduled.number(), parameterIndex);
     }
 
     private List<NemesisSpec.FaultType> activeFaults(long period) {

@@ -42,8 +42,10 @@ public final class ClusterEventLogger implements ClusterObserver {
             GroupRef group, String leader, long at, long leaderlessMicros, int deposed, long lastQuorumContact) {
         /** Returns the latest virtual time (µs) at which the previous leader can have been lost. */
         public long lostAt() {
-            long suffix = at - Math.max(0, leaderlessMicros);
-            return lastQuorumContact == Micros.NEVER ? suffix : Math.min(suffix, lastQuorumContact + Micros.SECOND);
+            long leaderlessSince = at - Math.max(0, leaderlessMicros);
+            return lastQuorumContact == Micros.NEVER
+                    ? leaderlessSince
+                    : Math.min(leaderlessSince, lastQuorumContact + Micros.SECOND);
         }
     }
 

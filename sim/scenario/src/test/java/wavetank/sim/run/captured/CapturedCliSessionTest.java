@@ -78,7 +78,7 @@ final class CapturedCliSessionTest {
             """;
 
     @Test
-    void peersOfTheMetaGroupAreRemoved() {
+    void metaPeerRemovalMatchesCapture() {
         assertThat(differences(META_GROUP, "04-meta-group", 1)).isEmpty();
     }
 
@@ -89,18 +89,18 @@ final class CapturedCliSessionTest {
     }
 
     @Test
-    void aPeerThatWasStoppedIsRemovedAndReturns() {
+    void removingAndRestartingStoppedPeerMatchesCapture() {
         assertThat(differences(STOPPED_FOLLOWER, "08-offline-after-graceful-stop", 46))
                 .isEmpty();
     }
 
     @Test
-    void badInputAndAPausedMetaLeader() {
+    void invalidInputAndPausedMetaLeaderMatchCapture() {
         assertThat(differences(PAUSED_LEADER, "14-more-errors-and-pause", 4)).isEmpty();
     }
 
     @Test
-    void oneReplicaAMemoryStreamAndAnEmptySystem() {
+    void singleReplicaAndMemoryStreamsMatchCapture() {
         assertThat(differences(MEMORY_AND_ONE_REPLICA, "13-misc", 1)).isEmpty();
     }
 

@@ -30,7 +30,7 @@ public final class JsonDiff {
     private static final String ZERO_TIME = "0001-01-01T00:00:00Z";
 
     /** Timing-dependent fields that are compared only as zero or non-zero. */
-    private static final Set<String> AMOUNTS = Set.of("active", "lag");
+    private static final Set<String> ZERO_OR_NONZERO_FIELDS = Set.of("active", "lag");
 
     /** Fields whose value is ignored: memory, load and traffic of real processes, and cumulative counters. */
     private static final Set<String> COUNTERS = Set.of(
@@ -213,8 +213,8 @@ public final class JsonDiff {
                 MEASUREMENTS.matcher(key).matches() || WAL.matcher(path).matches();
         if (isMeasurement || COUNTERS.contains(kind) || expected.asString("").equals(ANY_NUMBER)) {
             compareField(path, kind(expected), kind(actual));
-        } else if (AMOUNTS.contains(key)) {
-            compareField(path, amount(expected), amount(actual));
+        } else if (ZERO_OR_NONZERO_FIELDS.contains(key)) {
+            compareField(path, zeroOrNonZero(expected), zeroOrNonZero(actual));
         } else {
             compareField(path, masked(expected), masked(actual));
         }
@@ -230,7 +230,7 @@ public final class JsonDiff {
         return value.isNumber() || value.asString("").equals(ANY_NUMBER) ? "a number" : value.toString();
     }
 
-    private static String amount(JsonNode value) {
+    private static String zeroOrNonZero(JsonNode value) {
         return value.isNumber() ? value.asLong() == 0 ? "0" : "not 0" : value.toString();
     }
 

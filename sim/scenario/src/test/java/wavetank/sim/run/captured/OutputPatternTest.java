@@ -26,7 +26,7 @@ final class OutputPatternTest {
     }
 
     @Test
-    void dotsStandForAnyLinesAndNothingElseDoes() {
+    void onlyEllipsisMatchesArbitraryLines() {
         assertThat(compare("a\n...\nb", "a\nx\ny\nb")).isEmpty();
         assertThat(compare("a\n...\nb", "a\nb")).isEmpty();
         assertThat(compare("a\nb", "a\nx\nb")).isPresent();

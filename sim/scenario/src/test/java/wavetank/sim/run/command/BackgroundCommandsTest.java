@@ -78,7 +78,7 @@ final class BackgroundCommandsTest {
     }
 
     @Test
-    void batchIsStoredAsAWholeOrNotAtAll() {
+    void batchIsStoredAtomically() {
         CompletedRun outcome = CompletedRun.run(
                 HEAD
                         + """

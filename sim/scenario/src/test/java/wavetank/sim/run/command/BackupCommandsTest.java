@@ -51,7 +51,7 @@ final class BackupCommandsTest {
     }
 
     @Test
-    void backupOfARealServerRestores(@TempDir Path folder) throws IOException {
+    void restoresBackupFromRealServer(@TempDir Path folder) throws IOException {
         for (String name : new String[] {"backup.json", "stream.tar.s2"}) {
             try (var in =
                     BackupCommandsTest.class.getResourceAsStream("/natscli/oracle/28-backups/files/big/" + name)) {

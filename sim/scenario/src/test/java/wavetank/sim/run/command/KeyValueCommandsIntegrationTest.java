@@ -36,7 +36,7 @@ final class KeyValueCommandsIntegrationTest {
     }
 
     @Test
-    void valuesComeFromStdinWhereTheCommandLineHasNone() {
+    void putWithoutValueReadsStdin() {
         CompletedRun outcome = CompletedRun.run(
                 HEAD
                         + """

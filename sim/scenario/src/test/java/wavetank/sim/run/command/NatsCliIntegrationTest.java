@@ -13,7 +13,7 @@ import wavetank.sim.scenario.GroupRef;
  * Tests {@code nats} CLI commands against simulated servers, as observed with natscli v0.4.0 and nats-server 2.14.5.
  */
 final class NatsCliIntegrationTest {
-    private static final String CROWDED =
+    private static final String UNBALANCED =
             """
             scenario: all streams led by one server
             clusters: [{name: C1, servers: 3}]
@@ -44,7 +44,7 @@ final class NatsCliIntegrationTest {
     }
 
     @Test
-    void discardingPerSubjectNeedsItsPolicyAndALimit() {
+    void discardPerSubjectRequiresDiscardNewAndLimit() {
         String add = "stream add T --subjects t --defaults --discard-per-subject";
         assertThat(fixture.nats(add).text())
                 .isEqualTo(
@@ -79,9 +79,9 @@ final class NatsCliIntegrationTest {
     }
 
     @Test
-    void balancingSpreadsTheLeadersOfStreams() {
-        ClusterFixture crowded = ClusterFixture.start(CROWDED, 1);
-        CommandResult balanced = crowded.nats("stream cluster balance");
+    void balanceDistributesStreamLeaders() {
+        ClusterFixture unbalanced = ClusterFixture.start(UNBALANCED, 1);
+        CommandResult balanced = unbalanced.nats("stream cluster balance");
         assertThat(balanced.text().replaceAll("(?m)^\\d\\d:\\d\\d:\\d\\d ", ""))
                 .isEqualTo(
                         """
@@ -100,9 +100,9 @@ final class NatsCliIntegrationTest {
                         Successful step down for stream 'B'
                         Balanced 2 streams.
                         """);
-        crowded.advance(SECOND);
-        assertThat(crowded.leaderOf(new GroupRef.Stream("A")).name()).isEqualTo("n2-c1");
-        assertThat(crowded.leaderOf(new GroupRef.Stream("B")).name()).isEqualTo("n3-c1");
+        unbalanced.advance(SECOND);
+        assertThat(unbalanced.leaderOf(new GroupRef.Stream("A")).name()).isEqualTo("n2-c1");
+        assertThat(unbalanced.leaderOf(new GroupRef.Stream("B")).name()).isEqualTo("n3-c1");
     }
 
     @ParameterizedTest
@@ -128,8 +128,8 @@ final class NatsCliIntegrationTest {
                 "--idle 1h | 3",
                 "--idle 1h --invert | 1"
             })
-    void balancingChoosesStreamsByItsFlags(String flags, int streams) {
-        String text = ClusterFixture.start(CROWDED, 1)
+    void balanceFiltersStreamsByFlags(String flags, int streams) {
+        String text = ClusterFixture.start(UNBALANCED, 1)
                 .nats("stream cluster balance " + flags)
                 .text();
         assertThat(text).contains(streams == 0 ? "" : "is the lead of " + streams + " entities");
@@ -150,7 +150,7 @@ final class NatsCliIntegrationTest {
     }
 
     @Test
-    void aRequestShowsTheStreamsAcknowledgment() {
+    void requestPrintsPubAck() {
         assertThat(fixture.nats("request orders.new hi").text())
                 .matches(
                         """
@@ -173,7 +173,7 @@ final class NatsCliIntegrationTest {
     }
 
     @Test
-    void aMessageOfAStreamCanBeReadAndRemoved() {
+    void getsAndRemovesStreamMessage() {
         fixture.nats("pub orders.new 'x y' -H a:b -H A:c -J");
         assertThat(fixture.nats("stream get ORDERS 1").text())
                 .matches("(?s)Item: ORDERS#1 received \\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d:\\d\\d\\.\\d+ \\+0000 UTC"

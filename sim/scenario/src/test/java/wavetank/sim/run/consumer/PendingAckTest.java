@@ -44,7 +44,7 @@ final class PendingAckTest {
      */
     @ParameterizedTest
     @CsvSource({"1, true", "3, false"})
-    void killedServerLosesMostRecentAcks(int replicas, boolean forgets) {
+    void killedServerLosesMostRecentAcks(int replicas, boolean losesAcks) {
         ClusterFixture fixture = ClusterFixture.start(
                 ClusterFixture.FIVE
                         + """
@@ -60,7 +60,7 @@ final class PendingAckTest {
         fixture.run().cluster().start(leader);
         fixture.advance(20 * SECOND);
         String info = fixture.nats("consumer info ORDERS W").text();
-        assertThat(info.contains("Unprocessed Messages: 13")).as(info).isNotEqualTo(forgets);
+        assertThat(info.contains("Unprocessed Messages: 13")).as(info).isNotEqualTo(losesAcks);
     }
 
     /** As on a real server, the redelivery is sent once the first delivery commits. This violates no invariant. */

@@ -74,7 +74,7 @@ final class ScaledConsumersTest {
     }
 
     @Test
-    void moreReplicasThanTheStreamHasAreRefused() {
+    void rejectsMoreReplicasThanStream() {
         assertThat(update(startCluster(1, 1), 5)).contains("\"err_code\":10126");
     }
 }

@@ -96,25 +96,26 @@ final class WaitingPullsTest {
     @ParameterizedTest
     @CsvSource({"1, 1", "3, 0"})
     void disconnectInOtherClusterIsNoticedLate(int secondsLater, int pending) {
-        ClusterFixture two = ClusterFixture.start(
+        ClusterFixture supercluster = ClusterFixture.start(
                 """
                 scenario: two clusters
                 clusters: [{name: C1, servers: 3}, {name: C2, servers: 3}]
                 streams: [{name: ORDERS, subjects: [orders.>], replicas: 3, placed on: [n1-c1, n2-c1, n3-c1], consumers: [{name: W, ack: explicit}]}]
                 """,
                 1);
-        SimClient client = two.run().cluster().connect(two.server("n1-c2"), "APP", "app");
+        SimClient client = supercluster.run().cluster().connect(supercluster.server("n1-c2"), "APP", "app");
         client.request(
                 "$JS.API.CONSUMER.MSG.NEXT.ORDERS.W",
                 Headers.NONE,
                 Payload.of("{\"batch\":5,\"expires\":60000000000}"),
                 listener);
-        two.advance(SECOND / 2);
+        supercluster.advance(SECOND / 2);
         client.close();
-        two.advance(secondsLater * SECOND - SECOND / 2);
-        two.nats("pub orders.new x");
-        two.advance(SECOND);
-        assertThat(two.nats("consumer info ORDERS W").text()).contains("Outstanding Acks: " + pending + " out of");
+        supercluster.advance(secondsLater * SECOND - SECOND / 2);
+        supercluster.nats("pub orders.new x");
+        supercluster.advance(SECOND);
+        assertThat(supercluster.nats("consumer info ORDERS W").text())
+                .contains("Outstanding Acks: " + pending + " out of");
     }
 
     /** The stream's leader then has the only replica and also leads the consumer. */

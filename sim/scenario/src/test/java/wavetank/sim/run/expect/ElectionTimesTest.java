@@ -32,7 +32,7 @@ final class ElectionTimesTest {
                 "partition: [[n1, n2], [n3, n4, n5]]",
                 "drop: {messages: [heartbeat, append-entries], from: n1}"
             })
-    void newLeaderIsTimedFromTheFaultThatHitTheOldOne(String fault) {
+    void electionIsTimedFromFaultOnOldLeader(String fault) {
         CompletedRun outcome = run(
                 "{at: 10s, " + fault + ", for: 20s}, {at: 11s, slow: {link: n4 -> n5, latency: 2ms}}",
                 "new leader of ORDERS within: 10s, new leader of ORDERS within: 4s, 'max election time: < 4s'");

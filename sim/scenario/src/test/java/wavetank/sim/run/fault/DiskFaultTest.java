@@ -26,7 +26,7 @@ final class DiskFaultTest {
             """;
 
     @Test
-    void replicaThatLacksMessagesCountsAsCurrent() {
+    void replicaWithMissingMessagesIsReportedCurrent() {
         assertThat(CompletedRun.run(HEAD + "run for: 60s\nallow: [D2, D5]\nexpect: [ORDERS is current]\n")
                         .failures())
                 .isEmpty();
@@ -54,7 +54,7 @@ final class DiskFaultTest {
     // ---- small files, as handled by a real 2.14.5 server
 
     /** Runs a scenario that applies {@code fault} to the files of one of the stream's servers. */
-    private static CompletedRun consumerAfter(int replicas, String server, String fault) {
+    private static CompletedRun runWithConsumerFault(int replicas, String server, String fault) {
         return CompletedRun.run(
                 """
                 scenario: corrupt consumer state
@@ -85,21 +85,22 @@ final class DiskFaultTest {
 
     @Test
     void singleReplicaConsumerLosesStateWithItsFile() {
-        assertThat(ackFloor(
-                        consumerAfter(1, "leader of ORDERS", "tear tail: {servers: $victim, file: consumer state}")))
+        assertThat(ackFloor(runWithConsumerFault(
+                        1, "leader of ORDERS", "tear tail: {servers: $victim, file: consumer state}")))
                 .contains("Consumer sequence: 0 Stream sequence: 0");
     }
 
     @Test
     void replicatedConsumerGetsItsStateBackFromItsLog() {
-        assertThat(ackFloor(consumerAfter(
+        assertThat(ackFloor(runWithConsumerFault(
                         3, "one follower of ORDERS", "tear tail: {servers: $victim, file: consumer state}")))
                 .contains("Consumer sequence: 40 Stream sequence: 40");
     }
 
     @Test
     void configurationIsRecoveredFromMetaGroup() {
-        CompletedRun outcome = consumerAfter(1, "leader of ORDERS", "flip bits: {servers: $victim, file: stream meta}");
+        CompletedRun outcome =
+                runWithConsumerFault(1, "leader of ORDERS", "flip bits: {servers: $victim, file: stream meta}");
         assertThat(ackFloor(outcome)).contains("Consumer sequence: 40 Stream sequence: 40");
     }
 

@@ -32,7 +32,7 @@ final class NetworkFaultTest {
     }
 
     @Test
-    void shortClogIsADelayAndNoElection() {
+    void shortClogDelaysPublishesWithoutElection() {
         assertPasses(
                 """
                 timeline: [{at: 5s, clog: n1, for: 3s}]
@@ -41,7 +41,7 @@ final class NetworkFaultTest {
     }
 
     @Test
-    void longClogOfALeaderElectsAnother() {
+    void longClogOfLeaderCausesElection() {
         assertPasses(
                 """
                 timeline: [{at: 5s, clog: n1, for: 30s}, {after: 29s, mark: still clogged, expect: [ORDERS leader changed: 1]}]
@@ -50,7 +50,7 @@ final class NetworkFaultTest {
     }
 
     @Test
-    void swizzledServersAllComeBack() {
+    void allServersRecoverAfterSwizzle() {
         assertPasses(
                 """
                 timeline: [{at: 5s, swizzle: {target: all, over: 10s}}, {after: 50s, mark: over, expect: [ORDERS is current]}]
@@ -70,7 +70,7 @@ final class NetworkFaultTest {
     }
 
     @Test
-    void lossOverTcpIsDelay() {
+    void packetLossOverTcpOnlyAddsLatency() {
         assertPasses(
                 """
                 timeline: [{at: 5s, slow: {target: n1, loss: 0.02}, for: 30s}]
@@ -142,7 +142,7 @@ final class NetworkFaultTest {
     }
 
     @Test
-    void lossBetweenClientsAndServersIsDelay() {
+    void packetLossOnClientLinksOnlyAddsLatency() {
         assertPasses(
                 """
                 network: {client: {loss: 0.002}}
@@ -210,7 +210,7 @@ final class NetworkFaultTest {
     }
 
     @Test
-    void resetClosesConnectionsAtOnceAndBlackholesAfterThreePings() {
+    void resetDisconnectsImmediatelyButBlackholeAfterThreePings() {
         String partition = "partition [[n1], [n2, n3]] --mode ";
         assertThat(connectedAfter(partition + "reset", SECOND)).isFalse();
         assertThat(connectedAfter(partition + "blackhole", 59 * SECOND)).isTrue();

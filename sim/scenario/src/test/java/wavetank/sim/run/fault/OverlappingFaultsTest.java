@@ -50,14 +50,14 @@ final class OverlappingFaultsTest {
     }
 
     @Test
-    void aSlowDiskIsSlowUntilTheLastFaultIsOver() {
+    void diskStaysSlowUntilLastFaultEnds() {
         ClusterFixture fixture = ClusterFixture.start("scenario: slow\nservers: 3\n", 1);
-        Runnable one = fixture.run().cluster().diskFaults().slowDown(fixture.server("n3"), 10, null);
-        Runnable other = fixture.run().cluster().diskFaults().slowDown(fixture.server("n3"), 2, null);
-        other.run();
+        Runnable undoFirst = fixture.run().cluster().diskFaults().slowDown(fixture.server("n3"), 10, null);
+        Runnable undoSecond = fixture.run().cluster().diskFaults().slowDown(fixture.server("n3"), 2, null);
+        undoSecond.run();
         assertThat(fixture.run().cluster().diskFaults().isSlow(fixture.server("n3")))
                 .isTrue();
-        one.run();
+        undoFirst.run();
         assertThat(fixture.run().cluster().diskFaults().isSlow(fixture.server("n3")))
                 .isFalse();
     }

@@ -103,7 +103,7 @@ final class PowerFailureTest {
 
     /** A server that still has power when the fault is undone stays on. */
     @Test
-    void powerDoesNotFailAfterTheFaultIsOver() {
+    void pendingPowerOffIsCancelledWhenFaultEnds() {
         CompletedRun outcome = CompletedRun.run(
                 """
                 scenario: A power-off window that outlasts the fault

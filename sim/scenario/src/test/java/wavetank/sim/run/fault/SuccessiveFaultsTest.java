@@ -38,7 +38,7 @@ final class SuccessiveFaultsTest {
     }
 
     @Test
-    void serverWithoutPowerDoesNotStartWhenAnEarlierFaultIsOver() {
+    void poweredOffServerStaysDownWhenEarlierFaultEnds() {
         assertThat(run("  - {at: 5s, kill: n1, for: 5s}\n  - {at: 7s, power off: n1, for: 10s}\n"
                                 + "  - {at: 16s, start: n1}\n")
                         .failures())
@@ -46,7 +46,7 @@ final class SuccessiveFaultsTest {
     }
 
     @Test
-    void serverWithoutPowerDoesNotStartWhenARestartWouldBeDone() {
+    void powerOffCancelsPendingRestart() {
         assertThat(run("  - {at: 5s, restart: {target: n1, down for: 5s}}\n  - {at: 7s, power off: n1}\n"
                                 + "  - {at: 16s, start: n1}\n")
                         .failures())
@@ -85,7 +85,7 @@ final class SuccessiveFaultsTest {
     }
 
     @Test
-    void faultIsOverWhenItsServerIsStarted() {
+    void startingServerEndsItsFault() {
         CompletedRun outcome = CompletedRun.run(
                 """
                 scenario: a server acknowledges after it was killed

@@ -58,7 +58,7 @@ final class NemesisScheduleTest {
     }
 
     @Test
-    void faultsComeInOrderBetweenTheQuietTimeAndTheEnd() {
+    void faultsAreOrderedAndWithinConfiguredWindow() {
         for (long seed = 0; seed < 50; seed++) {
             List<NemesisSchedule.ScheduledFault> scheduled = scheduledFaults(seed, true);
             assertThat(scheduled)

@@ -69,7 +69,7 @@ final class AccountAdminApiTest {
     }
 
     @Test
-    void purgedAccountHasNothingLeftAndOnlyTheSystemAccountMayPurge() {
+    void purgeRemovesAllStreamsAndRequiresSystemAccount() {
         assertThat(request("app", "$JS.API.ACCOUNT.PURGE.APP", "")).contains("TimedOut");
         assertThat(request("admin", "$JS.API.ACCOUNT.PURGE.APP", ""))
                 .isEqualTo("{\"type\":\"io.nats.jetstream.api.v1.account_purge_response\",\"initiated\":true}");

@@ -64,7 +64,7 @@ final class AccountLimitsTest {
     }
 
     @Test
-    void reservationsOfStreamsMustFitIntoTheAccount() {
+    void streamReservationsCountTowardAccountLimit() {
         ClusterFixture fixture = ClusterFixture.start(scenario("max_file: 1MiB, max_memory: 64KiB", ""), 1);
         assertThat(create(fixture, "A", ",\"max_bytes\":262144,\"num_replicas\":3"))
                 .contains("did_create");
@@ -77,7 +77,7 @@ final class AccountLimitsTest {
     }
 
     @Test
-    void messageThatDoesNotFitIntoTheAccountIsRefused() {
+    void messageExceedingAccountLimitIsRejected() {
         ClusterFixture fixture = ClusterFixture.start(scenario("max_memory: 1KiB", ""), 1);
         assertThat(create(fixture, "M", ",\"storage\":\"memory\"")).contains("did_create");
         assertThat(fixture.request(fixture.server("n1-c1"), "M.x", "x".repeat(600)))
@@ -90,7 +90,7 @@ final class AccountLimitsTest {
 
     /** Two 40 kB messages with three replicas exceed 200 kB. */
     @Test
-    void eachReplicaOfAMessageCounts() {
+    void everyReplicaCountsTowardAccountLimit() {
         ClusterFixture fixture = ClusterFixture.start(scenario("max_file: 200KB", ""), 1);
         assertThat(create(fixture, "R", ",\"num_replicas\":3")).contains("did_create");
         assertThat(fixture.request(fixture.server("n1-c1"), "R.x", "x".repeat(40_000)))
@@ -216,7 +216,7 @@ final class AccountLimitsTest {
     }
 
     @Test
-    void clientThatNeedsANewerServerIsRefused() {
+    void rejectsUnsupportedRequiredApiLevel() {
         ClusterFixture fixture = ClusterFixture.start(scenario("", ""), 1);
         assertThat(requestWithApiLevel(fixture, "4")).contains("api").doesNotContain("error\"");
         for (String requiredLevel : new String[] {"5", "new"}) {

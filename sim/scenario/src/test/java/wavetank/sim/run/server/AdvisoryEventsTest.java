@@ -115,9 +115,9 @@ final class AdvisoryEventsTest {
         assertThat(elected.path("leader").asString())
                 .isEqualTo(fixture.leaderOf(ADV).name());
         assertThat(elected.path("replicas").size()).as("includes the leader").isEqualTo(3);
-        JsonNode bySystem = event("$SYS STREAM.LEADER_ELECTED.ADV");
-        assertThat(bySystem.path("account").asString()).isEqualTo("APP");
-        assertThat(bySystem.path("id")).isEqualTo(elected.path("id"));
+        JsonNode systemCopy = event("$SYS STREAM.LEADER_ELECTED.ADV");
+        assertThat(systemCopy.path("account").asString()).isEqualTo("APP");
+        assertThat(systemCopy.path("id")).isEqualTo(elected.path("id"));
         JsonNode action = event("APP STREAM.CREATED.ADV");
         assertThat(action.propertyNames()).containsExactly("type", "id", "timestamp", "stream", "action");
         assertThat(action.path("action").asString()).isEqualTo("create");

@@ -47,12 +47,12 @@ final class MonitoringEndpointsTest {
 
     @Test
     void eachServerHasOneGatewayConnectionToEachOtherCluster() {
-        ClusterFixture two = ClusterFixture.start(
+        ClusterFixture supercluster = ClusterFixture.start(
                 "scenario: two clusters\nclusters: [{name: A, servers: 3}, {name: B, servers: 3}]\n", 1);
         int inbound = 0;
-        for (SimServer server : two.run().cluster().servers()) {
+        for (SimServer server : supercluster.run().cluster().servers()) {
             String filter = "{\"server_name\":\"" + server.name() + "\",\"exact_match\":true}";
-            String response = two.request(server, "admin", "$SYS.REQ.SERVER.PING.GATEWAYZ", filter);
+            String response = supercluster.request(server, "admin", "$SYS.REQ.SERVER.PING.GATEWAYZ", filter);
             String[] sections = response.split("\"inbound_gateways\"", 2);
             assertThat(sections[0].split("\"connection\"", -1)).as(sections[0]).hasSize(2);
             inbound += sections[1].split("\"connection\"", -1).length - 1;
@@ -181,7 +181,7 @@ final class MonitoringEndpointsTest {
     }
 
     @Test
-    void servicesOfAnAccountTakeOptionsAndAFilter() {
+    void accountEndpointsAcceptOptionsAndServerFilter() {
         SimServer leader = fixture.leaderOf(ClusterFixture.ORDERS);
         String subject = "$SYS.REQ.ACCOUNT.APP.";
         String filter = "\"server_name\":\"" + leader.name() + "\"}";
@@ -228,13 +228,13 @@ final class MonitoringEndpointsTest {
                 "{name: A, subjects: [a], replicas: 3, consumers: [{name: C}]} | 10 | 223"
             })
     void subscriptionCountsMatchRealServers(String stream, int accountSubscriptions, int systemSubscriptions) {
-        ClusterFixture three = ClusterFixture.start(
+        ClusterFixture threeServers = ClusterFixture.start(
                 "scenario: three\nclusters: [{name: C1, servers: 3}]\nstreams: [" + stream + "]\n", 1);
         String subject = "$SYS.REQ.SERVER.PING.SUBSZ";
-        SimServer any = three.leaderOf(ClusterFixture.META);
-        assertThat(three.request(any, "admin", subject, "{\"account\":\"APP\"}"))
+        SimServer any = threeServers.leaderOf(ClusterFixture.META);
+        assertThat(threeServers.request(any, "admin", subject, "{\"account\":\"APP\"}"))
                 .contains("\"num_subscriptions\":" + accountSubscriptions + ",");
-        assertThat(three.request(any, "admin", subject, "{\"account\":\"$SYS\"}"))
+        assertThat(threeServers.request(any, "admin", subject, "{\"account\":\"$SYS\"}"))
                 .contains("\"num_subscriptions\":" + (systemSubscriptions + 1) + ",");
     }
 

@@ -202,7 +202,7 @@ final class RecoveryTimingTest {
     }
 
     @Test
-    void streamsOfARemovedServerMoveToOthers() {
+    void streamsMoveOffRemovedServer() {
         assertThat(serverRemovals(QUICK_SEEDS).max()).isLessThanOrEqualTo(10 * SECOND);
     }
 

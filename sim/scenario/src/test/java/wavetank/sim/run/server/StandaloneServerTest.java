@@ -51,7 +51,7 @@ final class StandaloneServerTest {
     }
 
     @Test
-    void servesAsSoonAsItHasStartedAgain() {
+    void servesImmediatelyAfterRestart() {
         create(1);
         fixture.kill(server);
         fixture.run().cluster().start(server);

@@ -78,7 +78,7 @@ final class StorageLimitTest {
      * entries.
      */
     @Test
-    void replicaThatFetchesMoreThanItsServerMayStoreHalts() {
+    void replicaHaltsWhenCatchUpExceedsStorageLimit() {
         fixture.run().cluster().stop(small);
         publish(150);
         fixture.advance(5 * MINUTE);

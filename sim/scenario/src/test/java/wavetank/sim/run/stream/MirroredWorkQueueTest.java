@@ -189,7 +189,7 @@ final class MirroredWorkQueueTest {
      */
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
-    void aStreamWithoutItsFirstMessageLeavesOlderOnesInTheQueue(int replicas) {
+    void sourcingStreamMissingFirstMessageSkipsOlderQueueMessages(int replicas) {
         String streamJson = "{\"name\":\"C\",\"subjects\":[\"c\"],\"max_msgs_per_subject\":1,\"num_replicas\":3";
         request("$JS.API.STREAM.CREATE.C", streamJson + "}");
         request(

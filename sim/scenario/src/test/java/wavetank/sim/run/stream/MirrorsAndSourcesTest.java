@@ -76,7 +76,7 @@ final class MirrorsAndSourcesTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
-    void aMirrorHasTheSameMessagesUnderTheSameSequences(int replicas) {
+    void mirrorPreservesMessagesAndSequences(int replicas) {
         publish("o.1", "o.2", "o.3", "o.4");
         request("$JS.API.STREAM.MSG.DELETE.O", "{\"seq\":3}");
         request("$JS.API.STREAM.PURGE.O", "{\"seq\":2}");

@@ -97,9 +97,9 @@ final class StreamApiResponsesTest {
     void streamCanStoreAdvisories() {
         request("$JS.API.STREAM.CREATE.EVENTS", "{\"name\":\"EVENTS\",\"subjects\":[\"$JS.EVENT.ADVISORY.STREAM.>\"]}");
         request(CREATE, config(3));
-        JsonNode kept =
+        JsonNode stored =
                 request("$JS.API.STREAM.MSG.GET.EVENTS", "{\"last_by_subj\":\"$JS.EVENT.ADVISORY.STREAM.CREATED.S\"}");
-        assertThat(kept.path("message").path("seq").asInt()).isPositive();
+        assertThat(stored.path("message").path("seq").asInt()).isPositive();
         assertThat(request("$JS.API.STREAM.CREATE.ALL", "{\"name\":\"ALL\",\"subjects\":[\"$JS.>\"]}")
                         .path("error")
                         .path("err_code")

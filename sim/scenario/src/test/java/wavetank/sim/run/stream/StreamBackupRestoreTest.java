@@ -174,7 +174,7 @@ final class StreamBackupRestoreTest {
     }
 
     @Test
-    void sequencesTooFarApartAreRefused() {
+    void rejectsBackupWithExcessiveSequenceRange() {
         WallClock clock = new WallClock(Instant.EPOCH);
         BackupFormat.Reader reader = new BackupArchive().reader(clock);
         reader.accept(SHOP);

@@ -29,8 +29,8 @@ final class StreamResetTest {
     }
 
     private static StreamNode replica(SimServer server) {
-        ServerInspector insight = server.inspectorOrNull();
-        StreamNode node = insight == null ? null : insight.stream("APP", "ORDERS");
+        ServerInspector inspector = server.inspectorOrNull();
+        StreamNode node = inspector == null ? null : inspector.stream("APP", "ORDERS");
         assertThat(node).isNotNull();
         assert node != null;
         return node;
@@ -58,8 +58,8 @@ final class StreamResetTest {
         assertThat(after).isNotSameAs(before);
         assertThat(after.store().lastSeq()).isEqualTo(21);
         assertThat(after.store().messages()).isEqualTo(21);
-        ServerInspector insight = follower.inspectorOrNull();
-        assertThat(insight == null ? null : insight.consumer("APP", "ORDERS", "WORK"))
+        ServerInspector inspector = follower.inspectorOrNull();
+        assertThat(inspector == null ? null : inspector.consumer("APP", "ORDERS", "WORK"))
                 .isNotNull();
     }
 }

@@ -137,7 +137,7 @@ final class StreamSettingsTest {
 
     /** Twenty concurrent increments all count, and the next leader continues from their sum. */
     @Test
-    void aCounterSurvivesItsLeader() {
+    void counterSurvivesLeaderFailure() {
         checker.request(
                 "$JS.API.STREAM.CREATE.H",
                 Headers.NONE,
@@ -150,10 +150,10 @@ final class StreamSettingsTest {
         fixture.kill(fixture.leaderOf(new GroupRef.Stream("H")));
         fixture.advance(15 * SECOND);
         SimServer next = fixture.leaderOf(new GroupRef.Stream("H"));
-        SimConnection late = new SimConnection(
+        SimConnection connection = new SimConnection(
                 fixture.run().cluster(), fixture.run().cluster().connect(next, "APP", "app"));
         CliConnection.RequestResult response =
-                late.request("h.a", Headers.of("Nats-Incr", "-5"), Payload.EMPTY, 5 * SECOND);
+                connection.request("h.a", Headers.of("Nats-Incr", "-5"), Payload.EMPTY, 5 * SECOND);
         assertThat(((CliConnection.RequestResult.Success) response)
                         .message()
                         .payload()

@@ -24,7 +24,7 @@ import wavetank.sim.scenario.Scenario;
  * Checks that the two administration scenarios reproduce the samples in the NATS documentation on cluster
  * administration, and pass for any seed.
  */
-final class AdministrationPageTest {
+final class AdministrationDocsTest {
     /** For more seeds, run {@code ./wavetank sweep scenarios/administration.yaml --seeds 1..1000}. */
     private static final int CAMPAIGN_SEEDS = 40;
 
@@ -113,7 +113,7 @@ final class AdministrationPageTest {
 
     @ParameterizedTest
     @ValueSource(strings = {ONE_CLUSTER, SUPERCLUSTER})
-    void runPrintsTheSamplesOfThePage(String file) {
+    void outputMatchesDocumentationSamples(String file) {
         assertThat(differences(file, run(file, 1, CliStyle.DOCS)).values()).isEmpty();
     }
 
