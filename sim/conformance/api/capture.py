@@ -7,8 +7,9 @@
 Each line has four tab-separated fields: subject, headers ("A: b|C: d"), body and response. The response is overwritten.
 A line "wait<tab>ms" waits. A subject of the form "subject@id.flow.gap.sequence.operation" sends a message of a fast
 batch; its response is everything received between the previous message and 0.3 s after this one. Values that depend
-on timing are removed, as in StreamSettingsTest. Three placeholders stand for a response: "fine" (consumer created),
-"nobody" (no responders) and "silence" (timeout).
+on timing are removed, as in CapturedResponseChecker. The response is "ok" for a created consumer, and
+"no responders" or "timeout" if none arrived. Three placeholders stand for a response: "ok" (consumer created),
+"no responders" (no responders) and "timeout" (timeout).
 
 Requires nats-server 2.14.5 on the PATH, and nats-py.
 """
@@ -96,11 +97,11 @@ async def send(client, batches, line):
     except nats.errors.NoRespondersError:
         return "\t".join([subject, headers, body, "no responders"])
     except nats.errors.TimeoutError:
-        return "\t".join([subject, headers, body, "silence"])
+        return "\t".join([subject, headers, body, "timeout"])
     result = normalize(json.loads(reply.data))
     if ".STREAM.CREATE." in subject or ".STREAM.UPDATE." in subject:
         await asyncio.sleep(0.3)
-    text = result if result == "fine" else json.dumps(result, separators=(",", ":"), ensure_ascii=False)
+    text = result if result == "ok" else json.dumps(result, separators=(",", ":"), ensure_ascii=False)
     return "\t".join([subject, headers, body, text])
 
 
