@@ -12,7 +12,7 @@ import wavetank.core.api.common.Payload;
 import wavetank.core.api.consumer.Delivery;
 
 /**
- * Sender that streams a backup to a client in chunks, with a bounded number unacknowledged (NATS
+ * The transfer of a backup to a client in chunks, with a limit on the number of unacknowledged chunks (NATS
  * {@code streamSnapshot}). An empty message ends the transfer. It has status 204 if any chunk required an
  * acknowledgment, or 408 if the client unsubscribed or stopped acknowledging.
  */

@@ -390,11 +390,11 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
     }
 
     /**
-     * Handles a purge. {@code isNotified} is set if the purge removed a single message that the consumer treats as an
-     * individual delete.
+     * Handles a purge. {@code isSingleMatch} is set if it removed exactly one message and that message matches the
+     * consumer's filters, in which case it is treated as an individual delete.
      */
-    void onPurged(String filter, PurgeResult purged, boolean isNotified, ConsumerState state) {
-        StoredMessage single = isNotified ? purged.singleMessage() : null;
+    void onPurged(String filter, PurgeResult purged, boolean isSingleMatch, ConsumerState state) {
+        StoredMessage single = isSingleMatch ? purged.singleMessage() : null;
         if (purged.singleMessage() == null && purged.count() > 0) {
             pending.recount();
         }
@@ -502,7 +502,10 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
         return pending;
     }
 
-    /** Returns the leader's position, which is reported until the start sequence has been committed. */
+    /**
+     * Returns the delivered sequences as the leader sees them. Consumer info reports these until the start sequence has
+     * been committed.
+     */
     SequenceInfo position() {
         return new SequenceInfo(lastConsumerSeq(), lastStreamSeq(), ApiTime.ZERO);
     }

@@ -71,7 +71,8 @@ public final class ConsumerNode implements StateMachine, PendingMessages.ChangeL
     private boolean startsAtFirstSeq;
 
     /**
-     * Pull requests waiting on the current leader. They are notified if this replica becomes the leader of the group.
+     * A follower's copy of the pull requests waiting on the leader. Their clients receive {@code 409 Leadership Change}
+     * if this replica is elected.
      */
     private final ReplicatedPullRequests replicatedPulls = new ReplicatedPullRequests();
 
@@ -336,19 +337,15 @@ public final class ConsumerNode implements StateMachine, PendingMessages.ChangeL
     /** Notifies the consumer of a new message in the stream. */
     public void onStored(StoredMessage message) {
         ConsumerLeader leader = leaderState;
-        if (leader != null && isNotifiedOf(message)) {
+        if (leader != null && matchesFilter(message.subject())) {
             leader.onStored(message);
         }
-    }
-
-    private boolean isNotifiedOf(StoredMessage message) {
-        return Subjects.matchesAny(filters, message.subject());
     }
 
     /** Notifies the consumer that a message was removed from the stream. */
     public void onRemoved(StoredMessage message) {
         ConsumerLeader leader = leaderState;
-        if (leader != null && isNotifiedOf(message)) {
+        if (leader != null && matchesFilter(message.subject())) {
             leader.onRemoved(message);
         }
     }
@@ -358,11 +355,11 @@ public final class ConsumerNode implements StateMachine, PendingMessages.ChangeL
         ConsumerLeader leader = leaderState;
         if (leader != null) {
             StoredMessage single = purged.singleMessage();
-            leader.onPurged(filter, purged, single != null && isNotifiedOf(single), state);
+            leader.onPurged(filter, purged, single != null && matchesFilter(single.subject()), state);
         }
     }
 
-    // ---- callbacks from the leader state
+    // ---- callbacks from ConsumerLeader
 
     /** Proposes an operation, or applies it immediately if the consumer is unreplicated. */
     void submit(ConsumerOp op) {

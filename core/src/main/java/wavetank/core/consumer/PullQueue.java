@@ -15,7 +15,10 @@ import wavetank.core.api.consumer.Delivery;
  * that end unfilled (NATS {@code waitQueue}, {@code nextWaiting}, {@code processWaiting}).
  */
 final class PullQueue {
-    /** Priority policy under which a request is served only above its pending threshold. */
+    /**
+     * Priority policy under which a request is served only while the consumer's backlog reaches the request's
+     * threshold.
+     */
     static final String OVERFLOW = "overflow";
 
     /** Priority policy under which one client receives all messages for as long as it keeps pulling. */

@@ -3,8 +3,8 @@ package wavetank.core.consumer;
 import wavetank.core.kernel.Micros;
 
 /**
- * Pacer that delivers the messages that existed at the start at their original intervals (NATS {@code ReplayOriginal}).
- * Times are in virtual µs.
+ * Pacer for the {@code original} replay policy (NATS {@code ReplayOriginal}). Messages that were already stored when
+ * delivery began are delivered at the intervals at which they were published. Times are in virtual µs.
  */
 final class ReplayPacer {
     /** Marks an unset time. Negative times are valid, because restored messages can predate the run. */

@@ -103,8 +103,8 @@ public final class SourceReplicator {
     private boolean stopped;
 
     /**
-     * Name of the durable consumer. It does not depend on the server, because a new leader reuses its predecessor's
-     * consumer on nats-server.
+     * Name of the durable consumer. It is the same on every server, so that a new leader reuses its predecessor's
+     * consumer, as in nats-server.
      */
     private final String durableName;
 

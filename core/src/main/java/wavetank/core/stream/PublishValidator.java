@@ -85,7 +85,8 @@ final class PublishValidator {
      * Validates a client's message on an unreplicated stream.
      *
      * @param lastSeq the sequence before the one that the message would receive
-     * @param isRetained false if the message would only consume a sequence
+     * @param isRetained false if an interest stream has no consumer for the message, which then gets a sequence but
+     *     is not stored
      */
     ValidationResult validateUnreplicated(
             StreamConfig config, PublishRequest publish, long lastSeq, boolean isRetained) {

@@ -338,7 +338,10 @@ public final class StreamNode implements StateMachine, StreamCatchupReceiver.Rep
                 && submitMessage(new StreamOp.Message(mapped, Inbox.NONE, clseq));
     }
 
-    /** Advances a mirror to {@code seq}, because the origin has no further messages up to that sequence. */
+    /**
+     * Advances a mirror's last sequence to {@code seq}, skipping messages that the origin deleted or that the filter
+     * excludes.
+     */
     public void skipTo(long seq) {
         if (seq >= nextSeq()) {
             submit(new StreamOp.Skip(seq));
@@ -500,7 +503,7 @@ public final class StreamNode implements StateMachine, StreamCatchupReceiver.Rep
         expirer.onStored(message);
     }
 
-    /** Sends the PubAck for a stored message. Fast batches are acknowledged in intervals instead. */
+    /** Sends the PubAck for a stored message. A fast batch gets periodic flow control acknowledgments instead. */
     private void acknowledge(StreamOp.Message op, long seq) {
         if (FastBatchReply.isFastBatch(op.reply())) {
             batches.onFastBatchMessageStored(config, op.reply(), seq, leader);

@@ -96,8 +96,8 @@ public sealed interface StreamOp extends Operation {
     }
 
     /**
-     * An advance of a mirror's last sequence to {@code to}, because the origin has no further messages up to that
-     * sequence.
+     * An advance of a mirror's last sequence to {@code to}, past messages that the origin deleted or that the filter
+     * excludes.
      */
     record Skip(long to) implements StreamOp {
         @Override

@@ -185,7 +185,7 @@ final class PendingMessagesTest implements PendingMessages.ChangeListener {
         StoredMessage second = Objects.requireNonNull(store.get(2));
         store.remove(2);
         pending.onRemoved(second);
-        assertThat(changes).containsExactly("acknowledged 2", "lost 2");
+        assertThat(changes).containsExactly("acknowledged 2", "deleted 2");
         advanceTime(2 * SECOND);
         assertThat(deliverAll()).isEqualTo("2×1 2×3 2×4");
     }
@@ -237,6 +237,6 @@ final class PendingMessagesTest implements PendingMessages.ChangeListener {
 
     @Override
     public void onPendingDeleted(PendingMessages.PendingMessage message) {
-        changes.add("lost " + message.streamSeq());
+        changes.add("deleted " + message.streamSeq());
     }
 }

@@ -229,8 +229,8 @@ final class StoreJournal {
     }
 
     /**
-     * Returns the number of trailing changes that a power failure loses. {@code randomBits} is used by modes that keep
-     * a random part.
+     * Returns the number of trailing changes that a power failure loses. {@code randomBits} is used by policies under
+     * which a random prefix of the unsynced changes survives.
      */
     long changesLostOnPowerFailure(UnsyncedWritePolicy mode, long randomBits) {
         advanceToNow();

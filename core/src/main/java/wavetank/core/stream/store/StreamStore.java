@@ -529,7 +529,7 @@ public final class StreamStore {
     /**
      * Discards unsynced changes after a power failure. The process must already have ended.
      *
-     * @param randomBits used by modes that keep a random part of the unsynced changes
+     * @param randomBits used by policies under which a random prefix of the unsynced changes survives
      * @return whether any change was lost
      */
     public boolean powerOff(UnsyncedWritePolicy mode, long randomBits) {

@@ -13,10 +13,10 @@ import wavetank.sim.gocompat.JsonObject;
  * {@code FileConsumerInfo}).
  */
 public final class BackupJson {
-    /** Contents of a {@code meta.inf} file. {@code created} is {@link ApiTime#ZERO} if the file omits it. */
+    /** Contents of a stream's {@code meta.inf} file. {@code created} is {@link ApiTime#ZERO} if the file omits it. */
     public record StreamMeta(Instant created, StreamConfig config) {}
 
-    /** Contents of a {@code meta.inf} file. {@code created} is {@link ApiTime#ZERO} if the file omits it. */
+    /** Contents of a consumer's {@code meta.inf} file. {@code created} is {@link ApiTime#ZERO} if the file omits it. */
     public record ConsumerMeta(Instant created, String name, ConsumerConfig config) {}
 
     private static final String CREATED = "Created";
@@ -39,7 +39,7 @@ public final class BackupJson {
     }
 
     /**
-     * Parses a {@code meta.inf} file.
+     * Parses a stream's {@code meta.inf} file.
      *
      * @throws wavetank.sim.gocompat.JsonException if the file is malformed
      */
@@ -49,7 +49,7 @@ public final class BackupJson {
     }
 
     /**
-     * Parses a {@code meta.inf} file.
+     * Parses a consumer's {@code meta.inf} file.
      *
      * @throws wavetank.sim.gocompat.JsonException if the file is malformed
      */

@@ -57,7 +57,7 @@ public final class WireJson {
     }
 
     /** Parses the argument of {@code CONNECT}, or returns null if it is not a JSON object. */
-    public static @Nullable ConnectOptions connect(byte[] body) {
+    public static @Nullable ConnectOptions readConnect(byte[] body) {
         JsonObject in;
         try {
             in = JsonObject.parse(body);

@@ -222,7 +222,7 @@ public final class ClientOperationParser {
     }
 
     private void parseConnect(byte[] json, Consumer<ClientOperation> out) {
-        ConnectOptions options = WireJson.connect(json);
+        ConnectOptions options = WireJson.readConnect(json);
         if (options == null) {
             fail(NO_ERROR_MESSAGE, out);
         } else {

@@ -14,20 +14,20 @@ import tools.jackson.databind.JsonNode;
 import wavetank.core.api.ApiErrors;
 import wavetank.core.api.common.ApiError;
 
-/** Checks the error catalogue against the errors that real servers returned. */
+/** Checks the error catalog against the errors that real servers returned. */
 class ApiErrorsTest {
     private static final String PLACEHOLDER = "\u0000";
 
     @Test
-    void everyCapturedErrorIsInTheCatalogue() throws ReflectiveOperationException {
-        Map<Integer, ApiError> catalogue = catalogue();
+    void everyCapturedErrorIsInTheCatalog() throws ReflectiveOperationException {
+        Map<Integer, ApiError> catalog = catalog();
         int captured = 0;
         for (RecordedExchanges.Exchange exchange : RecordedExchanges.exchanges()) {
             for (JsonNode response : exchange.responses()) {
                 JsonNode error = response.path("error");
                 if (error.has("err_code")) {
                     captured++;
-                    ApiError expected = catalogue.get(error.get("err_code").asInt());
+                    ApiError expected = catalog.get(error.get("err_code").asInt());
                     assertSame(Objects.requireNonNull(expected, error::toString), error);
                 }
             }
@@ -51,7 +51,7 @@ class ApiErrorsTest {
 
     @Test
     void errorCodesAreUnique() throws ReflectiveOperationException {
-        assertThat(catalogue()).hasSize(entries());
+        assertThat(catalog()).hasSize(entries());
     }
 
     private static int entries() {
@@ -69,11 +69,11 @@ class ApiErrorsTest {
         return Modifier.isPublic(method.getModifiers()) && method.getReturnType() == ApiError.class;
     }
 
-    private static Map<Integer, ApiError> catalogue() throws ReflectiveOperationException {
-        Map<Integer, ApiError> catalogue = new TreeMap<>();
+    private static Map<Integer, ApiError> catalog() throws ReflectiveOperationException {
+        Map<Integer, ApiError> catalog = new TreeMap<>();
         for (Field field : ApiErrors.class.getFields()) {
             if (field.get(null) instanceof ApiError error) {
-                catalogue.put(error.errCode(), error);
+                catalog.put(error.errCode(), error);
             }
         }
         for (Method method : ApiErrors.class.getDeclaredMethods()) {
@@ -81,12 +81,12 @@ class ApiErrorsTest {
                 Object[] values = Collections.nCopies(method.getParameterCount(), PLACEHOLDER)
                         .toArray();
                 ApiError error = (ApiError) method.invoke(null, values);
-                catalogue.put(error.errCode(), error);
+                catalog.put(error.errCode(), error);
             } else if (isFactory(method)) {
                 ApiError error = (ApiError) method.invoke(null, 0);
-                catalogue.put(error.errCode(), error);
+                catalog.put(error.errCode(), error);
             }
         }
-        return catalogue;
+        return catalog;
     }
 }

@@ -46,7 +46,7 @@ public final class OpenMetricsExporter extends NoOpOutput implements RunExporter
         }
     }
 
-    /** About 40 MB of text. */
+    /** Limit on samples over all series, which amounts to about 40 MB of text. */
     private static final int MAX_SAMPLES = 400_000;
 
     private final Consumer<String> sink;

@@ -49,7 +49,10 @@ public final class PerfettoExporter extends NoOpOutput implements RunExporter, C
     private static final long PERIOD = 100 * Micros.MILLISECOND;
     private static final int MAX_SAMPLES = 50_000;
 
-    /** Only reached by a cluster that holds elections constantly; typical runs have a few hundred. */
+    /**
+     * Limit on recorded vote messages. Only a cluster that holds elections constantly reaches it; typical runs have a
+     * few hundred.
+     */
     private static final int MAX_VOTES = 5_000;
 
     private static final int MAX_INSTANTS = 10_000;

@@ -40,10 +40,9 @@ final class StateHistory<T> {
         List<Span<T>> spans = new ArrayList<>();
         for (int i = 0; i < changes.size(); i++) {
             long begin = Math.max(from, changes.get(i).time());
-            long replaceIf =
-                    Math.min(to, i + 1 < changes.size() ? changes.get(i + 1).time() : to);
-            if (begin < replaceIf) {
-                spans.add(new Span<>(begin, replaceIf, changes.get(i).state()));
+            long end = Math.min(to, i + 1 < changes.size() ? changes.get(i + 1).time() : to);
+            if (begin < end) {
+                spans.add(new Span<>(begin, end, changes.get(i).state()));
             }
         }
         return spans;

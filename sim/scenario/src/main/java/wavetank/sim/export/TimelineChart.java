@@ -29,8 +29,8 @@ final class TimelineChart {
     /** With more faults than this, their labels would overlap. */
     private static final int MAX_FAULT_LABELS = 30;
 
-    /** Server colours, ordered so that adjacent ones are easy to distinguish. */
-    private static final List<String> COLOURS = List.of(
+    /** Server colors, ordered so that adjacent ones are easy to distinguish. */
+    private static final List<String> COLORS = List.of(
             "#3b6fb6", "#c77d1e", "#3f8f6b", "#8a5aa8", "#a8513f", "#4a8fa3", "#8c8430", "#b05c86", "#5d6b7a",
             "#7a9a3a");
 
@@ -43,7 +43,7 @@ final class TimelineChart {
      * Creates an empty chart.
      *
      * @param end the end of the time axis in µs since t0
-     * @param servers the server names; a server's position determines its colour
+     * @param servers the server names; a server's position determines its color
      */
     TimelineChart(long end, List<String> servers) {
         this.axis = new TimeAxis(Math.max(1, end), LABEL_WIDTH, WIDTH - LABEL_WIDTH - MARGIN);
@@ -114,7 +114,7 @@ final class TimelineChart {
                     span.from(),
                     span.to(),
                     "fill",
-                    colour(leader),
+                    color(leader),
                     name + ": " + leader + " leads"
                             + (span.state().term() > 0
                                     ? ", term " + span.state().term()
@@ -136,8 +136,8 @@ final class TimelineChart {
         y += TRACK_HEIGHT;
     }
 
-    private String colour(String server) {
-        return COLOURS.get(Math.max(0, servers.indexOf(server)) % COLOURS.size());
+    private String color(String server) {
+        return COLORS.get(Math.max(0, servers.indexOf(server)) % COLORS.size());
     }
 
     /** Adds a column chart of events per second. {@code times} are in µs since t0, ascending. */

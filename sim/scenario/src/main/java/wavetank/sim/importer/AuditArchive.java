@@ -21,7 +21,7 @@ final class AuditArchive {
     /**
      * One archive entry. {@code tags} is keyed by label, such as {@code cluster}, {@code server} or {@code account}.
      */
-    record Artifact(String path, SortedMap<String, String> readTags, Payload json) {}
+    record Artifact(String path, SortedMap<String, String> tags, Payload json) {}
 
     private static final String MANIFEST = "capture/misc/manifest.json";
 

@@ -47,7 +47,7 @@ public record CaptureFile(String name, Payload content) {
     }
 
     private void add(AuditArchive.Artifact artifact, CapturedResponses responses) {
-        SortedMap<String, String> tags = artifact.readTags();
+        SortedMap<String, String> tags = artifact.tags();
         CapturedResponses.Origin origin = new CapturedResponses.Origin(
                 tags.getOrDefault("account", ""), tags.getOrDefault("server", ""), cluster(tags));
         read(artifact.path() + ": ", artifact.json()).forEach(response -> responses.add(response, origin));

@@ -25,10 +25,13 @@ record CapturedCluster(
         List<LinkLatency> latencies) {
     /** The origin of a server's tags, limits and options. */
     enum ConfigOrigin {
+        /** Reported by the server itself. */
         REPORTED,
+        /** Copied from the other servers of its cluster. */
         PEERS,
-        /** Copied from the servers of a cluster that was itself guessed. */
+        /** Copied from the other servers of its cluster, which had to be guessed. */
         GUESSED_PEERS,
+        /** The simulator's defaults, because no server of its cluster was captured. */
         DEFAULTS
     }
 

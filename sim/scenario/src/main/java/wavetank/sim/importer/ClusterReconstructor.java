@@ -233,7 +233,10 @@ final class ClusterReconstructor {
                 .toList();
     }
 
-    /** Derives an account's limits from its reservations, which equal the limits. */
+    /**
+     * Returns an account's limits, which JSZ reports in the account's {@code reserved_memory} and
+     * {@code reserved_storage} fields.
+     */
     private static AccountLimits limits(AccountDetail account) {
         JetStreamUsage usage = account.usage();
         return new AccountLimits(

@@ -29,6 +29,7 @@ final class LatencyEstimator {
         }
     }
 
+    /** Divisor that converts a round-trip time in ns to a one-way latency in µs. */
     private static final long ROUND_TRIP_NANOS_PER_MICRO = 2_000;
 
     private final SortedMap<Pair, Long> roundTrips = new TreeMap<>();

@@ -59,7 +59,7 @@ final class ScenarioConverter {
         List<StreamSpec> streams = new StreamConverter(live, notes).streams();
         ScenarioBuilder builder = Scenario.builder(title, topology(common, new StorageLimitScaler(streams, notes)));
         TopologySpecParser.checkSize(builder.topology()).ifPresent(problem -> {
-            throw new CaptureException(problem + " can be simulated");
+            throw new CaptureException(problem);
         });
         builder.profile(profile());
         builder.metaLeader(live.metaLeader().filter(leader -> live.servers().stream()

@@ -136,7 +136,10 @@ final class ScenarioImporterTest {
                 .containsExactly("SHIPPING", "WORKERS");
     }
 
-    /** Old messages may be merged into a few large ones, but the workload publishes messages of the real mean size. */
+    /**
+     * The preloaded messages may be fewer and larger than the real ones, but the workload publishes messages of the
+     * real mean size.
+     */
     @Test
     void usesMeanRateForLongLivedStream() {
         String old = JSZ.replace(
@@ -161,7 +164,10 @@ final class ScenarioImporterTest {
         assertThat(CaptureFixtures.importFiles(earlier, later)).isEqualTo(CaptureFixtures.importFiles(later, earlier));
     }
 
-    /** The meta leader lists the server as a peer, but only the streams placed on it could reveal its cluster. */
+    /**
+     * The meta leader lists the server without its cluster, and no stream is placed on it that would reveal the
+     * cluster.
+     */
     @Test
     void guessesClusterOfServerThatDidNotRespond() {
         String others = new String(CaptureFixtures.bytes("later.ndjson"), StandardCharsets.UTF_8)
@@ -264,7 +270,7 @@ final class ScenarioImporterTest {
                 .anyMatch(note -> note.startsWith("streams with fewer messages and bytes than captured"));
     }
 
-    /** Placement depends on free space, and really storing terabytes would be too slow. */
+    /** Placement depends on free space, but simulating terabytes of messages would be too slow. */
     @Test
     void preservesFreeStorage() {
         String full = JSZ.replace("\"max_storage\": 2048", "\"max_storage\": 4398046511104")
