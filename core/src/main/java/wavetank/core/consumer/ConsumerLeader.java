@@ -492,8 +492,8 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
     }
 
     @Override
-    public long busyUntil() {
-        return config.isPull() ? pending.busyUntil() : 0;
+    public long latestAckDeadline() {
+        return config.isPull() ? pending.latestAckDeadline() : 0;
     }
 
     // ---- accessors

@@ -233,7 +233,7 @@ public final class ConsumerNode implements StateMachine, PendingMessages.ChangeL
     public ConsumerInfo initialInfo(@Nullable ClusterInfo cluster, ConsumerConfig reportedConfig) {
         ConsumerInfo first = initialInfo;
         initialInfo = null;
-        return first == null ? info(cluster, reportedConfig) : first.with(cluster, reportedConfig);
+        return first == null ? info(cluster, reportedConfig) : first.withClusterAndConfig(cluster, reportedConfig);
     }
 
     /** Discards the initial info when no create request is waiting for it. */

@@ -25,7 +25,7 @@ final class ConsumerSnapshotPolicy {
     private final ConsumerState state;
 
     /** The Raft node, or null if the consumer is unreplicated or stopped. */
-    private @Nullable RaftMember group;
+    private @Nullable RaftMember member;
 
     private long takenAt;
 
@@ -36,7 +36,7 @@ final class ConsumerSnapshotPolicy {
 
     /** Starts the periodic timer when the replica joins a Raft group. */
     void start(RaftMember raft) {
-        group = raft;
+        member = raft;
         long phase = env.random()
                 .below(JITTER, RandomStream.TICKER, env.server(), raft.group().hashCode(), env.now());
         arm(raft, PERIOD + phase);
@@ -44,11 +44,11 @@ final class ConsumerSnapshotPolicy {
 
     /** Stops taking snapshots. */
     void stop() {
-        group = null;
+        member = null;
     }
 
     void takeIfLarge() {
-        RaftMember raft = group;
+        RaftMember raft = member;
         if (raft == null || env.now() - takenAt < MIN_INTERVAL) {
             return;
         }
@@ -59,7 +59,7 @@ final class ConsumerSnapshotPolicy {
     }
 
     void takeIfNeeded() {
-        RaftMember raft = group;
+        RaftMember raft = member;
         if (raft != null && raft.needsSnapshot()) {
             take(raft);
         }
@@ -70,7 +70,7 @@ final class ConsumerSnapshotPolicy {
     }
 
     private void onTick(RaftMember raft, long period) {
-        if (group != raft) {
+        if (member != raft) {
             return;
         }
         if (raft.view().applied() > raft.view().snapshotIndex()) {

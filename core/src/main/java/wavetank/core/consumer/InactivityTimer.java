@@ -13,7 +13,7 @@ final class InactivityTimer {
         boolean isActive();
 
         /** Returns the latest ack deadline of any pending message, or 0. */
-        long busyUntil();
+        long latestAckDeadline();
     }
 
     /** The inactive threshold; 0 disables the timer. */
@@ -48,8 +48,8 @@ final class InactivityTimer {
             dueAt = lastActivityAt + threshold;
         } else if (source.isActive()) {
             dueAt = now + threshold;
-        } else if (source.busyUntil() + threshold > now) {
-            dueAt = source.busyUntil() + threshold;
+        } else if (source.latestAckDeadline() + threshold > now) {
+            dueAt = source.latestAckDeadline() + threshold;
         } else {
             dueAt = NEVER;
             return true;

@@ -342,7 +342,7 @@ final class PendingMessages {
     }
 
     /** Returns the latest ack deadline of any pending message, or 0. */
-    long busyUntil() {
+    long latestAckDeadline() {
         long until = 0;
         for (Map.Entry<Long, PendingEntry> entry : pending.entrySet()) {
             until = Math.max(until, entry.getValue().since + ackWait(entry.getKey()));
@@ -355,11 +355,14 @@ final class PendingMessages {
     /** Returns the pending message with the given stream sequence, or null. */
     @Nullable
     PendingMessage find(long streamSeq) {
-        PendingEntry entryState = pending.get(streamSeq);
-        return entryState == null
+        PendingEntry pendingEntry = pending.get(streamSeq);
+        return pendingEntry == null
                 ? null
                 : new PendingMessage(
-                        streamSeq, entryState.consumerSeq, Math.max(1, redeliveryCount(streamSeq)), entryState.since);
+                        streamSeq,
+                        pendingEntry.consumerSeq,
+                        Math.max(1, redeliveryCount(streamSeq)),
+                        pendingEntry.since);
     }
 
     /** Acknowledges a message. {@code consumerSeq} is the sequence of its delivery. */
@@ -379,9 +382,9 @@ final class PendingMessages {
             listener.onAcknowledged(consumerSeq, streamSeq);
             return AckOutcome.SUBMITTED;
         }
-        PendingEntry entryState = pending.remove(streamSeq);
-        long deliverySeq = entryState == null ? consumerSeq : entryState.consumerSeq;
-        if (entryState != null) {
+        PendingEntry pendingEntry = pending.remove(streamSeq);
+        long deliverySeq = pendingEntry == null ? consumerSeq : pendingEntry.consumerSeq;
+        if (pendingEntry != null) {
             advanceAckFloor(deliverySeq, streamSeq);
         }
         redelivered.remove(streamSeq);
@@ -409,14 +412,14 @@ final class PendingMessages {
     /** Schedules a pending message for immediate or delayed redelivery. Returns false if it is not pending. */
     boolean nak(Acknowledgment ack, long now) {
         long seq = ack.streamSeq();
-        PendingEntry entryState = pending.get(seq);
-        if (entryState == null || ack.consumerSeq() <= floorConsumer || ack.consumerSeq() > nextConsumerSeq) {
+        PendingEntry pendingEntry = pending.get(seq);
+        if (pendingEntry == null || ack.consumerSeq() <= floorConsumer || ack.consumerSeq() > nextConsumerSeq) {
             return false;
         }
         if (ack.delayMicros() > 0) {
             redeliveryQueue.remove(seq);
-            entryState.since = now - config.ackWaitNanos() / NANOS_PER_MICRO + ack.delayMicros();
-            listener.onDelivered(entryState.consumerSeq, seq, ack.deliveries(), entryState.since);
+            pendingEntry.since = now - config.ackWaitNanos() / NANOS_PER_MICRO + ack.delayMicros();
+            listener.onDelivered(pendingEntry.consumerSeq, seq, ack.deliveries(), pendingEntry.since);
             checkAt = Math.min(checkAt, now + NAK_CHECK_DELAY);
         } else {
             redeliveryQueue.add(seq);
@@ -426,10 +429,10 @@ final class PendingMessages {
 
     /** Restarts the ack wait of a pending message. */
     void markInProgress(long streamSeq, long now) {
-        PendingEntry entryState = pending.get(streamSeq);
-        if (entryState != null) {
-            entryState.since = now;
-            listener.onDelivered(entryState.consumerSeq, streamSeq, 1, now);
+        PendingEntry pendingEntry = pending.get(streamSeq);
+        if (pendingEntry != null) {
+            pendingEntry.since = now;
+            listener.onDelivered(pendingEntry.consumerSeq, streamSeq, 1, now);
         }
     }
 
@@ -461,10 +464,10 @@ final class PendingMessages {
         }
         List<Long> overdue = new ArrayList<>();
         for (long seq : expired) {
-            PendingEntry entryState = pending.get(seq);
-            if (entryState != null && seq < store.firstSeq()) {
-                acknowledge(seq, entryState.consumerSeq);
-            } else if (entryState != null && !redeliveryQueue.contains(seq) && !dropIfMaxDeliveries(seq)) {
+            PendingEntry pendingEntry = pending.get(seq);
+            if (pendingEntry != null && seq < store.firstSeq()) {
+                acknowledge(seq, pendingEntry.consumerSeq);
+            } else if (pendingEntry != null && !redeliveryQueue.contains(seq) && !dropIfMaxDeliveries(seq)) {
                 overdue.add(seq);
                 next = Math.min(next, now + ackWaitAfter(redeliveryCount(seq) + 1) + ACK_WAIT_SLACK);
             }
@@ -509,20 +512,20 @@ final class PendingMessages {
     private void shiftTimestamps(List<Long> overdue, long now) {
         long shift = 0;
         for (long seq : overdue) {
-            PendingEntry entryState = pending.get(seq);
-            if (entryState != null) {
-                shift = shift == 0 ? now - entryState.since : shift;
-                entryState.since += shift;
+            PendingEntry pendingEntry = pending.get(seq);
+            if (pendingEntry != null) {
+                shift = shift == 0 ? now - pendingEntry.since : shift;
+                pendingEntry.since += shift;
             }
         }
     }
 
     /** Removes a message from the pending set permanently. {@code count} is its number of deliveries plus one. */
     private void stopRedelivery(long seq, int count) {
-        PendingEntry entryState = pending.remove(seq);
-        if (entryState != null) {
-            listener.onDelivered(entryState.consumerSeq, seq, count, entryState.since);
-            advanceAckFloor(entryState.consumerSeq, seq);
+        PendingEntry pendingEntry = pending.remove(seq);
+        if (pendingEntry != null) {
+            listener.onDelivered(pendingEntry.consumerSeq, seq, count, pendingEntry.since);
+            advanceAckFloor(pendingEntry.consumerSeq, seq);
         }
         redelivered.put(seq, count - 1);
     }
@@ -609,8 +612,8 @@ final class PendingMessages {
     /** Returns the leader's state, including uncommitted changes. */
     ConsumerSnapshot snapshot() {
         SortedMap<Long, ConsumerState.Pending> copy = new TreeMap<>();
-        pending.forEach((seq, entryState) ->
-                copy.put(seq, new ConsumerState.Pending(entryState.consumerSeq, entryState.since)));
+        pending.forEach((seq, pendingEntry) ->
+                copy.put(seq, new ConsumerState.Pending(pendingEntry.consumerSeq, pendingEntry.since)));
         return new ConsumerSnapshot(
                 lastConsumerSeq(), lastStreamSeq(), floorConsumer, floorStream, copy, new TreeMap<>(redelivered));
     }

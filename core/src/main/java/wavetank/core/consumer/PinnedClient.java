@@ -50,12 +50,12 @@ final class PinnedClient {
         if (newGroup.isEmpty()) {
             return "";
         }
-        StringBuilder letters = new StringBuilder();
-        for (int part = 0; letters.length() < ID_LENGTH; part++) {
+        StringBuilder chars = new StringBuilder();
+        for (int part = 0; chars.length() < ID_LENGTH; part++) {
             long bits = env.random().bits(RandomStream.IDS, env.server(), env.now(), part);
-            letters.append(NameHash.random(bits, CHARS_PER_DRAW));
+            chars.append(NameHash.random(bits, CHARS_PER_DRAW));
         }
-        id = letters.substring(0, ID_LENGTH);
+        id = chars.substring(0, ID_LENGTH);
         group = newGroup;
         since = env.now();
         expiresAt = since + timeoutMicros;

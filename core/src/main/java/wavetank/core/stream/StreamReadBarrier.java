@@ -35,8 +35,8 @@ final class StreamReadBarrier {
     }
 
     /** Runs the read for a committed barrier. Every entry committed before the read arrived has now been applied. */
-    void onConfirmed(StreamOp.ReadBarrier confirm) {
-        @Nullable Runnable callback = confirm.term() == term ? pendingReads.remove(confirm.readId()) : null;
+    void onConfirmed(StreamOp.ReadBarrier barrier) {
+        @Nullable Runnable callback = barrier.term() == term ? pendingReads.remove(barrier.readId()) : null;
         if (callback != null) {
             callback.run();
         }

@@ -51,7 +51,7 @@ final class DeliveryPacingTest {
         assertThat(replay.delay(9 * SECOND)).isZero();
     }
 
-    private static InactivityTimer.ActivitySource activity(boolean isActive, long busyUntil) {
+    private static InactivityTimer.ActivitySource activity(boolean isActive, long latestAckDeadline) {
         return new InactivityTimer.ActivitySource() {
             @Override
             public boolean isActive() {
@@ -59,8 +59,8 @@ final class DeliveryPacingTest {
             }
 
             @Override
-            public long busyUntil() {
-                return busyUntil;
+            public long latestAckDeadline() {
+                return latestAckDeadline;
             }
         };
     }

@@ -37,10 +37,10 @@ public record ConsumerInfo(
     }
 
     public ConsumerInfo withConfig(ConsumerConfig newConfig) {
-        return with(cluster, newConfig);
+        return withClusterAndConfig(cluster, newConfig);
     }
 
-    public ConsumerInfo with(@Nullable ClusterInfo newCluster, ConsumerConfig newConfig) {
+    public ConsumerInfo withClusterAndConfig(@Nullable ClusterInfo newCluster, ConsumerConfig newConfig) {
         return new ConsumerInfo(
                 streamName,
                 name,

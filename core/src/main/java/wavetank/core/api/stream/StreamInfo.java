@@ -19,11 +19,11 @@ public record StreamInfo(
         List<StreamSourceInfo> sources,
         List<StreamAlternate> alternates,
         Instant ts) {
-    public StreamInfo with(ClusterInfo newCluster, List<StreamAlternate> newAlternates) {
+    public StreamInfo withClusterAndAlternates(ClusterInfo newCluster, List<StreamAlternate> newAlternates) {
         return new StreamInfo(config, created, state, domain, newCluster, mirror, sources, newAlternates, ts);
     }
 
-    public StreamInfo with(StreamConfig newConfig) {
+    public StreamInfo withConfig(StreamConfig newConfig) {
         return new StreamInfo(newConfig, created, state, domain, cluster, mirror, sources, alternates, ts);
     }
 

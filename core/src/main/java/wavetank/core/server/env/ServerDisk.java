@@ -285,7 +285,7 @@ public final class ServerDisk {
 
     private void makePersistent(StreamFiles files, LongSupplier clock) {
         files.store.enableJournal(clock);
-        files.store.setSyncTimes(syncPolicy.scheduleFor(files.number, clock.getAsLong()));
+        files.store.setSyncSchedule(syncPolicy.scheduleFor(files.number, clock.getAsLong()));
     }
 
     public void setFull(boolean isFull) {
@@ -300,7 +300,7 @@ public final class ServerDisk {
     public void setSyncPolicy(long now, StoreSyncPolicy policy) {
         syncPolicy = policy;
         for (StreamFiles files : streams.sorted()) {
-            files.store.setSyncTimes(policy.scheduleFor(files.number, now));
+            files.store.setSyncSchedule(policy.scheduleFor(files.number, now));
         }
     }
 

@@ -108,7 +108,7 @@ public final class AssetInfoFactory {
     public StreamInfo forInfoRequest(HostedStream hosted, ApiRequest.StreamDetails details, ClientInfo client) {
         StreamInfo info = stream(hosted, true, state(hosted, details.deletedDetails(), details.subjectsFilter()));
         ClusterInfo cluster = info.cluster();
-        return info.with(
+        return info.withClusterAndAlternates(
                 cluster == null ? clusters.withSelfAsLeader() : cluster, alternates(hosted.assignment, client));
     }
 

@@ -59,12 +59,12 @@ public final class StreamCatchupSender {
     }
 
     /**
-     * Handles a catch-up message from a peer. {@code group} is the stream's Raft node, or null if this replica is not
+     * Handles a catch-up message from a peer. {@code raft} is the stream's Raft node, or null if this replica is not
      * the leader.
      */
-    public void onSync(int peer, StreamSync message, @Nullable RaftMember group) {
-        if (message instanceof StreamSync.Request request && group != null) {
-            onRequest(peer, request, group);
+    public void onSync(int peer, StreamSync message, @Nullable RaftMember raft) {
+        if (message instanceof StreamSync.Request request && raft != null) {
+            onRequest(peer, request, raft);
         } else if (message instanceof StreamSync.Ack ack) {
             onAck(peer, ack);
         }
@@ -74,13 +74,13 @@ public final class StreamCatchupSender {
      * Starts a session, replacing any earlier one for the peer. A leader that has not applied enough of its log ignores
      * the request so that the peer retries; a leader that lacks the messages steps down.
      */
-    private void onRequest(int peer, StreamSync.Request request, RaftMember group) {
-        long applied = group.view().applied();
-        if (applied < request.minApplied() && group.view().lastIndex() >= request.minApplied()) {
+    private void onRequest(int peer, StreamSync.Request request, RaftMember raft) {
+        long applied = raft.view().applied();
+        if (applied < request.minApplied() && raft.view().lastIndex() >= request.minApplied()) {
             return;
         }
         if (store.lastSeq() < request.lastSeq()) {
-            group.stepDown(-1, -1L);
+            raft.stepDown(-1, -1L);
             return;
         }
         Session session = new Session(request.session(), request.firstSeq(), request.lastSeq(), env.now());

@@ -200,9 +200,9 @@ final class StoreJournal {
     }
 
     /** Sets the sync schedule. */
-    void setSyncTimes(SyncSchedule times) {
+    void setSyncSchedule(SyncSchedule schedule) {
         advanceToNow();
-        syncs.set(clock.getAsLong(), times);
+        syncs.set(clock.getAsLong(), schedule);
     }
 
     /** See {@link SyncTimer#loseNext}. */
@@ -232,11 +232,11 @@ final class StoreJournal {
      * Returns the number of trailing changes that a power failure loses. {@code randomBits} is used by policies under
      * which a random prefix of the unsynced changes survives.
      */
-    long changesLostOnPowerFailure(UnsyncedWritePolicy mode, long randomBits) {
+    long changesLostOnPowerFailure(UnsyncedWritePolicy policy, long randomBits) {
         advanceToNow();
-        long pages = written - durable;
-        long kept = mode.survivingWrites(pages, randomBits);
-        long readable = mode == UnsyncedWritePolicy.TORN ? Math.max(0, kept - 1) : kept;
+        long inPageCache = written - durable;
+        long kept = policy.survivingWrites(inPageCache, randomBits);
+        long readable = policy == UnsyncedWritePolicy.TORN ? Math.max(0, kept - 1) : kept;
         return totalChanges - durable - readable;
     }
 

@@ -492,9 +492,9 @@ public final class StreamStore {
     }
 
     /** Sets the sync schedule. */
-    public void setSyncTimes(SyncSchedule times) {
+    public void setSyncSchedule(SyncSchedule schedule) {
         if (journal != null) {
-            journal.setSyncTimes(times);
+            journal.setSyncSchedule(schedule);
         }
     }
 
@@ -532,11 +532,11 @@ public final class StreamStore {
      * @param randomBits used by policies under which a random prefix of the unsynced changes survives
      * @return whether any change was lost
      */
-    public boolean powerOff(UnsyncedWritePolicy mode, long randomBits) {
+    public boolean powerOff(UnsyncedWritePolicy policy, long randomBits) {
         if (journal == null) {
             return false;
         }
-        long lostChanges = journal.changesLostOnPowerFailure(mode, randomBits);
+        long lostChanges = journal.changesLostOnPowerFailure(policy, randomBits);
         undo(journal, lostChanges);
         journal.markAllDurable();
         return lostChanges > 0;

@@ -25,7 +25,7 @@ class StoreJournalTest {
                 StreamConfig.builder().numReplicas(replicas).maxMsgs(maxMsgs);
         StreamStore store = new StreamStore(config.build());
         store.enableJournal(() -> now);
-        store.setSyncTimes(SyncSchedule.every(10 * SECOND, now, 0));
+        store.setSyncSchedule(SyncSchedule.every(10 * SECOND, now, 0));
         return store;
     }
 
@@ -102,7 +102,7 @@ class StoreJournalTest {
     @Test
     void losesNothingWhenEveryWriteIsSynced() {
         StreamStore store = store(3, 0);
-        store.setSyncTimes(SyncSchedule.ALWAYS);
+        store.setSyncSchedule(SyncSchedule.ALWAYS);
         append(store, 3);
         store.onProcessKilled();
         assertThat(store.powerOff(UnsyncedWritePolicy.LOSE, 0)).isFalse();
@@ -110,7 +110,7 @@ class StoreJournalTest {
     }
 
     @Test
-    void keepModeRetainsPageCacheWrites() {
+    void keepPolicyRetainsPageCacheWrites() {
         StreamStore store = store(3, 0);
         append(store, 3);
         now += SECOND;

@@ -86,7 +86,7 @@ public final class BackupArchive implements BackupFormat {
         }
 
         private void addMessages(List<Supplier<byte[]>> parts) {
-            MessageBlockCodec store = new MessageBlockCodec(backup.config().name(), clock);
+            MessageBlockCodec codec = new MessageBlockCodec(backup.config().name(), clock);
             List<List<StoredMessage>> files = MessageBlockCodec.splitIntoFiles(backup.messages());
             for (int i = 0; i < files.size(); i++) {
                 int number = i + 1;
@@ -95,7 +95,7 @@ public final class BackupArchive implements BackupFormat {
                 add(
                         parts,
                         StoreDirectory.MESSAGES + number + StoreDirectory.BLOCK,
-                        () -> store.writeFile(number, messages, end, backup.lastTimeMicros()));
+                        () -> codec.writeFile(number, messages, end, backup.lastTimeMicros()));
             }
         }
 

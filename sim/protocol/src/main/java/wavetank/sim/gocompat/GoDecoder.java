@@ -89,7 +89,7 @@ public final class GoDecoder {
     private Result decode(byte[] body, int from, int to, GoType.Struct type) {
         try {
             Object value = read(JsonObject.parseValue(body, from, to), type);
-            JsonObject object = value instanceof JsonObject read ? read : new JsonObject(Map.of());
+            JsonObject object = value instanceof JsonObject decoded ? decoded : new JsonObject(Map.of());
             return new Result(object, error);
         } catch (UnmarshalerException | JsonException e) {
             return failed(String.valueOf(e.getMessage()));

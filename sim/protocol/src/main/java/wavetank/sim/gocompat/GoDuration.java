@@ -9,26 +9,26 @@ import java.util.regex.Pattern;
  * ({@code 1d2h3m4s}).
  */
 public final class GoDuration {
-    private static final long MICROSECOND = 1_000;
-    private static final long MILLISECOND = 1_000_000;
-    private static final long SECOND = 1_000_000_000;
-    private static final long MINUTE = 60;
-    private static final long HOUR = 3_600;
-    private static final long DAY = 86_400;
-    private static final long YEAR = 365 * DAY;
+    private static final long NANOS_PER_MICRO = 1_000;
+    private static final long NANOS_PER_MILLI = 1_000_000;
+    private static final long NANOS_PER_SECOND = 1_000_000_000;
+    private static final long SECONDS_PER_MINUTE = 60;
+    private static final long SECONDS_PER_HOUR = 3_600;
+    private static final long SECONDS_PER_DAY = 86_400;
+    private static final long SECONDS_PER_YEAR = 365 * SECONDS_PER_DAY;
     private static final Pattern PART = Pattern.compile("([0-9.]+)(ns|µs|us|ms|y|d|h|m|s)");
 
     private GoDuration() {}
 
     /** Formats an uptime, truncated to seconds, with years and days (NATS {@code myUptime}). */
     public static String formatUptime(long nanos) {
-        long seconds = nanos / SECOND;
+        long seconds = nanos / NANOS_PER_SECOND;
         StringBuilder text = new StringBuilder();
-        boolean started = append(text, seconds / YEAR, 'y', false);
-        started = append(text, seconds % YEAR / DAY, 'd', started);
-        started = append(text, seconds % DAY / HOUR, 'h', started);
-        append(text, seconds % HOUR / MINUTE, 'm', started);
-        return text.append(seconds % MINUTE).append('s').toString();
+        boolean started = append(text, seconds / SECONDS_PER_YEAR, 'y', false);
+        started = append(text, seconds % SECONDS_PER_YEAR / SECONDS_PER_DAY, 'd', started);
+        started = append(text, seconds % SECONDS_PER_DAY / SECONDS_PER_HOUR, 'h', started);
+        append(text, seconds % SECONDS_PER_HOUR / SECONDS_PER_MINUTE, 'm', started);
+        return text.append(seconds % SECONDS_PER_MINUTE).append('s').toString();
     }
 
     private static boolean append(StringBuilder text, long value, char unit, boolean always) {
@@ -62,13 +62,13 @@ public final class GoDuration {
     private static long unitNanos(String name) {
         return switch (name) {
             case "ns" -> 1;
-            case "µs", "us" -> MICROSECOND;
-            case "ms" -> MILLISECOND;
-            case "y" -> YEAR * SECOND;
-            case "d" -> DAY * SECOND;
-            case "h" -> HOUR * SECOND;
-            case "m" -> MINUTE * SECOND;
-            default -> SECOND;
+            case "µs", "us" -> NANOS_PER_MICRO;
+            case "ms" -> NANOS_PER_MILLI;
+            case "y" -> SECONDS_PER_YEAR * NANOS_PER_SECOND;
+            case "d" -> SECONDS_PER_DAY * NANOS_PER_SECOND;
+            case "h" -> SECONDS_PER_HOUR * NANOS_PER_SECOND;
+            case "m" -> SECONDS_PER_MINUTE * NANOS_PER_SECOND;
+            default -> NANOS_PER_SECOND;
         };
     }
 }

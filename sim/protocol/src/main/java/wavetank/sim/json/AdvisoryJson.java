@@ -19,15 +19,15 @@ public final class AdvisoryJson {
     private AdvisoryJson() {}
 
     /** Returns the message body of an advisory. */
-    public static Payload write(Advisory.Event notice) {
-        Advisory advisory = notice.advisory();
+    public static Payload write(Advisory.Event event) {
+        Advisory advisory = event.advisory();
         if (advisory instanceof Advisory.ServerShutdown shutdown) {
             return Payload.of(GoJsonWriter.object(out -> MonitorJson.writeServer(out, shutdown.server())));
         }
         return Payload.of(GoJsonWriter.object(out -> {
             out.string("type", advisory.type());
-            out.string("id", notice.id());
-            out.time("timestamp", notice.time());
+            out.string("id", event.id());
+            out.time("timestamp", event.time());
             writeFields(out, advisory);
         }));
     }
@@ -108,15 +108,15 @@ public final class AdvisoryJson {
             out.objectUnlessNull("state", started.state(), StreamJson::writeState);
             out.object("client", nested -> writeRequester(nested, started.client()));
             out.stringUnlessEmpty("domain", started.domain());
-        } else if (advisory instanceof Advisory.BackupCompleted ended) {
-            writeAssetNames(out, "", ended.stream(), "");
-            out.time("start", ended.start());
-            out.time("end", ended.end());
-            if (ended.bytes() >= 0) {
-                out.number("bytes", ended.bytes());
+        } else if (advisory instanceof Advisory.BackupCompleted completed) {
+            writeAssetNames(out, "", completed.stream(), "");
+            out.time("start", completed.start());
+            out.time("end", completed.end());
+            if (completed.bytes() >= 0) {
+                out.number("bytes", completed.bytes());
             }
-            out.object("client", nested -> writeRequester(nested, ended.client()));
-            out.stringUnlessEmpty("domain", ended.domain());
+            out.object("client", nested -> writeRequester(nested, completed.client()));
+            out.stringUnlessEmpty("domain", completed.domain());
         } else {
             writeConsumerFields(out, advisory);
         }

@@ -53,7 +53,7 @@ final class BackupArchiveTest {
     }
 
     @Test
-    void findsTheMessagesOfARealBackup() {
+    void readsMessagesOfRealBackup() {
         StreamBackup shop = readIntact(SHOP);
         assertThat(shop.config().name()).isEqualTo("SHOP");
         assertThat(shop.created()).isEqualTo("2026-12-24T19:11:56.735955079Z");

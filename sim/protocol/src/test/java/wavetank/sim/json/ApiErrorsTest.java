@@ -28,41 +28,41 @@ class ApiErrorsTest {
                 if (error.has("err_code")) {
                     captured++;
                     ApiError expected = catalog.get(error.get("err_code").asInt());
-                    assertSame(Objects.requireNonNull(expected, error::toString), error);
+                    assertMatches(Objects.requireNonNull(expected, error::toString), error);
                 }
             }
         }
         assertThat(captured).isGreaterThan(40);
     }
 
-    private static void assertSame(ApiError expected, JsonNode captured) {
+    private static void assertMatches(ApiError expected, JsonNode captured) {
         assertThat(captured.get("code").asInt()).isEqualTo(expected.code());
         String template = expected.description();
-        int value = template.indexOf(PLACEHOLDER);
+        int placeholderIndex = template.indexOf(PLACEHOLDER);
         String description = captured.get("description").asString();
-        if (value < 0) {
+        if (placeholderIndex < 0) {
             assertThat(description).isEqualTo(template);
         } else {
             assertThat(description)
-                    .startsWith(template.substring(0, value))
+                    .startsWith(template.substring(0, placeholderIndex))
                     .endsWith(template.substring(template.lastIndexOf(PLACEHOLDER) + 1));
         }
     }
 
     @Test
     void errorCodesAreUnique() throws ReflectiveOperationException {
-        assertThat(catalog()).hasSize(entries());
+        assertThat(catalog()).hasSize(declaredErrorCount());
     }
 
-    private static int entries() {
-        int entries = 0;
+    private static int declaredErrorCount() {
+        int count = 0;
         for (Field field : ApiErrors.class.getFields()) {
-            entries += field.getType() == ApiError.class ? 1 : 0;
+            count += field.getType() == ApiError.class ? 1 : 0;
         }
         for (Method method : ApiErrors.class.getDeclaredMethods()) {
-            entries += isFactory(method) ? 1 : 0;
+            count += isFactory(method) ? 1 : 0;
         }
-        return entries;
+        return count;
     }
 
     private static boolean isFactory(Method method) {

@@ -23,17 +23,17 @@ final class ClusterRenamer {
         this.names = names;
     }
 
-    CapturedCluster rename(CapturedCluster live) {
-        live.clusters().forEach(names::cluster);
+    CapturedCluster rename(CapturedCluster captured) {
+        captured.clusters().forEach(names::cluster);
         return new CapturedCluster(
-                live.time(),
-                live.servers().stream().map(this::server).toList(),
-                live.metaLeader().map(names::server),
-                live.accounts().stream()
+                captured.time(),
+                captured.servers().stream().map(this::server).toList(),
+                captured.metaLeader().map(names::server),
+                captured.accounts().stream()
                         .map(account -> new CapturedCluster.Account(names.account(account.name()), account.limits()))
                         .toList(),
-                live.streams().stream().map(this::stream).toList(),
-                live.latencies().stream().map(this::latency).toList());
+                captured.streams().stream().map(this::stream).toList(),
+                captured.latencies().stream().map(this::latency).toList());
     }
 
     private CapturedCluster.Server server(CapturedCluster.Server server) {

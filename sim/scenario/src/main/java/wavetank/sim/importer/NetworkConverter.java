@@ -22,17 +22,17 @@ final class NetworkConverter {
     /** Smaller differences are treated as measurement noise. */
     private static final long MIN_OUTLIER_MICROS = Micros.MILLISECOND;
 
-    private final CapturedCluster live;
+    private final CapturedCluster captured;
     private final ImportNotes notes;
     private final List<PairRule> pairs = new ArrayList<>();
 
-    NetworkConverter(CapturedCluster live, ImportNotes notes) {
-        this.live = live;
+    NetworkConverter(CapturedCluster captured, ImportNotes notes) {
+        this.captured = captured;
         this.notes = notes;
     }
 
     NetworkSpec network() {
-        if (live.latencies().isEmpty()) {
+        if (captured.latencies().isEmpty()) {
             return NetworkSpec.DEFAULT;
         }
         notes.add("network", "latencies are half of the measured round-trip times; their variance is assumed");
@@ -42,7 +42,7 @@ final class NetworkConverter {
     }
 
     private LinkRule rule(boolean betweenClusters, double spread, LinkRule defaultRule) {
-        List<LinkLatency> latencies = live.latencies().stream()
+        List<LinkLatency> latencies = captured.latencies().stream()
                 .filter(link -> link.betweenClusters() == betweenClusters)
                 .toList();
         if (latencies.isEmpty()) {
@@ -70,7 +70,7 @@ final class NetworkConverter {
     }
 
     private List<String> serverNames(String name, boolean isCluster) {
-        return live.servers().stream()
+        return captured.servers().stream()
                 .filter(server -> (isCluster ? server.cluster() : server.name()).equals(name))
                 .map(Server::name)
                 .toList();

@@ -45,36 +45,36 @@ final class ScenarioConverter {
 
     private static final String CLUSTERS = "clusters";
 
-    private final CapturedCluster live;
+    private final CapturedCluster captured;
     private final ImportNotes notes;
 
-    ScenarioConverter(CapturedCluster live, ImportNotes notes) {
-        this.live = live;
+    ScenarioConverter(CapturedCluster captured, ImportNotes notes) {
+        this.captured = captured;
         this.notes = notes;
     }
 
     Scenario convert(String title) {
         noteEstimatedServers();
         ServerConfig common = commonConfig();
-        List<StreamSpec> streams = new StreamConverter(live, notes).streams();
+        List<StreamSpec> streams = new StreamConverter(captured, notes).streams();
         ScenarioBuilder builder = Scenario.builder(title, topology(common, new StorageLimitScaler(streams, notes)));
         TopologySpecParser.checkSize(builder.topology()).ifPresent(problem -> {
             throw new CaptureException(problem);
         });
         builder.profile(profile());
-        builder.metaLeader(live.metaLeader().filter(leader -> live.servers().stream()
+        builder.metaLeader(captured.metaLeader().filter(leader -> captured.servers().stream()
                 .anyMatch(server -> server.name().equals(leader))));
         builder.accounts(
-                live.accounts().isEmpty()
+                captured.accounts().isEmpty()
                         ? builder.accounts()
-                        : live.accounts().stream()
+                        : captured.accounts().stream()
                                 .map(account -> account(account))
                                 .toList());
         builder.user(AccountSpec.defaultUser(builder.accounts()));
         builder.config(common.difference(DEFAULT_CONFIG));
-        builder.network(new NetworkConverter(live, notes).network());
+        builder.network(new NetworkConverter(captured, notes).network());
         builder.streams(streams);
-        builder.workloads(new WorkloadConverter(live, streams, notes).workloads());
+        builder.workloads(new WorkloadConverter(captured, streams, notes).workloads());
         return builder.build();
     }
 
@@ -86,7 +86,7 @@ final class ScenarioConverter {
     // ---- servers
 
     private void noteEstimatedServers() {
-        for (Server server : live.servers()) {
+        for (Server server : captured.servers()) {
             String note = ORIGIN_NOTES.get(server.origin());
             if (note != null) {
                 notes.add(CLUSTERS, note, server.name());
@@ -94,16 +94,16 @@ final class ScenarioConverter {
         }
     }
 
-    private Topology topology(ServerConfig common, StorageLimitScaler capacity) {
+    private Topology topology(ServerConfig common, StorageLimitScaler scaler) {
         LinkedHashMap<String, List<Topology.Server>> clusters = new LinkedHashMap<>();
-        live.clusters().forEach(name -> clusters.put(name, new ArrayList<>()));
-        for (Server server : live.servers()) {
+        captured.clusters().forEach(name -> clusters.put(name, new ArrayList<>()));
+        for (Server server : captured.servers()) {
             clusters.computeIfAbsent(server.cluster(), name -> new ArrayList<>())
                     .add(new Topology.Server(
                             server.name(),
                             server.tags(),
                             server.maxMemory(),
-                            capacity.maxFile(server),
+                            scaler.maxFile(server),
                             server.config().difference(common),
                             Topology.Ports.NONE));
         }
@@ -115,7 +115,7 @@ final class ScenarioConverter {
     /** Returns the most common server configuration. */
     private ServerConfig commonConfig() {
         LinkedHashMap<ServerConfig, Integer> counts = new LinkedHashMap<>();
-        live.servers().forEach(server -> counts.merge(server.config(), 1, Integer::sum));
+        captured.servers().forEach(server -> counts.merge(server.config(), 1, Integer::sum));
         return counts.entrySet().stream()
                 .reduce((best, other) -> other.getValue() > best.getValue() ? other : best)
                 .map(Map.Entry::getKey)
@@ -124,7 +124,7 @@ final class ScenarioConverter {
 
     private ServerProfile profile() {
         SortedSet<String> versions = new TreeSet<>();
-        live.servers().stream()
+        captured.servers().stream()
                 .filter(server -> !server.version().isEmpty())
                 .forEach(server -> versions.add(server.version()));
         boolean isOlder = !versions.isEmpty()

@@ -30,7 +30,7 @@ final class StorageLimitScaler {
                 .filter(stream -> stream.config().storage() == Storage.FILE
                         && stream.placedOn().contains(server.name()))
                 .flatMap(stream -> stream.messages().stream())
-                .mapToLong(fill -> fill.count() * fill.sizeBytes())
+                .mapToLong(preload -> preload.count() * preload.sizeBytes())
                 .sum();
         long reserved = server.usage().reserved();
         long missing = Math.max(reserved, server.usage().stored()) - Math.max(reserved, simulatedBytes);

@@ -29,20 +29,20 @@ final class StreamConverter {
 
     private static final long MAX_MESSAGE_BYTES = 1 << 20;
 
-    private final CapturedCluster live;
+    private final CapturedCluster captured;
     private final ImportNotes notes;
-    private final InitialMessages initialMessages;
+    private final PreloadPlanner preloadPlanner;
     private final Set<String> streams = new TreeSet<>();
 
-    StreamConverter(CapturedCluster live, ImportNotes notes) {
-        this.live = live;
+    StreamConverter(CapturedCluster captured, ImportNotes notes) {
+        this.captured = captured;
         this.notes = notes;
-        this.initialMessages = new InitialMessages(live.streams(), notes);
-        live.streams().forEach(stream -> streams.add(stream.config().name()));
+        this.preloadPlanner = new PreloadPlanner(captured.streams(), notes);
+        captured.streams().forEach(stream -> streams.add(stream.config().name()));
     }
 
     List<StreamSpec> streams() {
-        return live.streams().stream().map(this::stream).toList();
+        return captured.streams().stream().map(this::stream).toList();
     }
 
     private StreamSpec stream(CapturedCluster.Stream stream) {
@@ -55,7 +55,7 @@ final class StreamConverter {
                     config.name());
             notes.addInline(config.name(), "on " + String.join(", ", stream.servers()));
         }
-        Optional<StreamSpec.Preload> messages = initialMessages.forStream(stream, config);
+        Optional<StreamSpec.Preload> messages = preloadPlanner.forStream(stream, config);
         return new StreamSpec(
                 SourceLocation.UNKNOWN,
                 stream.account(),
@@ -97,7 +97,7 @@ final class StreamConverter {
         if (requested == null) {
             return null;
         }
-        List<CapturedCluster.Server> hosts = live.servers().stream()
+        List<CapturedCluster.Server> hosts = captured.servers().stream()
                 .filter(server -> stream.servers().isEmpty() || stream.servers().contains(server.name()))
                 .toList();
         boolean clusterMatches =
@@ -173,7 +173,7 @@ final class StreamConverter {
                     converter.config().name(),
                     converter.config(),
                     leader,
-                    messages.flatMap(fill -> unprocessed(stream, consumer, fill.count()))));
+                    messages.flatMap(preload -> unprocessed(stream, consumer, preload.count()))));
         }
         return consumers;
     }
@@ -185,7 +185,7 @@ final class StreamConverter {
     private static Optional<Long> unprocessed(
             CapturedCluster.Stream stream, CapturedCluster.Consumer consumer, long count) {
         boolean matchesFilter =
-                Subjects.matchesAny(consumer.config().filters(), InitialMessages.publishSubject(stream.config()));
+                Subjects.matchesAny(consumer.config().filters(), PreloadPlanner.publishSubject(stream.config()));
         return stream.config().retention() == Retention.LIMITS && matchesFilter
                 ? consumer.unprocessed()
                         .map(real -> (long) Math.ceil((double) real * count / stream.messages()))

@@ -14,7 +14,7 @@ import wavetank.sim.scenario.WorkloadSpec;
  * Derives workloads for the busiest streams: publishers at the real rates, and clients for the active pull consumers.
  */
 final class WorkloadConverter {
-    private record ActiveStream(StreamSpec spec, CapturedCluster.Stream live, PublishRate publishRate) {}
+    private record ActiveStream(StreamSpec spec, CapturedCluster.Stream captured, PublishRate publishRate) {}
 
     private static final int MAX_STREAMS = 10;
 
@@ -32,14 +32,14 @@ final class WorkloadConverter {
     private final List<ActiveStream> activeStreams = new ArrayList<>();
     private final ImportNotes notes;
 
-    WorkloadConverter(CapturedCluster live, List<StreamSpec> specs, ImportNotes notes) {
+    WorkloadConverter(CapturedCluster captured, List<StreamSpec> specs, ImportNotes notes) {
         this.notes = notes;
         for (int i = 0; i < specs.size(); i++) {
-            CapturedCluster.Stream stream = live.streams().get(i);
+            CapturedCluster.Stream stream = captured.streams().get(i);
             StreamSpec spec = specs.get(i);
             boolean isMirrorOrSource =
                     spec.config().mirror() != null || !spec.config().sources().isEmpty();
-            boolean isPublishable = !isMirrorOrSource && InitialMessages.acceptsPlainPublishes(spec.config());
+            boolean isPublishable = !isMirrorOrSource && PreloadPlanner.acceptsPlainPublishes(spec.config());
             stream.publishRate()
                     .filter(publishRate -> publishRate.perSecond() >= MIN_PER_SECOND && isPublishable)
                     .ifPresent(publishRate -> activeStreams.add(new ActiveStream(spec, stream, publishRate)));
@@ -87,9 +87,9 @@ final class WorkloadConverter {
     private static WorkloadSpec publish(ActiveStream active, double perSecond) {
         return new WorkloadSpec.Publish(
                 common(active),
-                InitialMessages.publishSubject(active.spec().config()),
+                PreloadPlanner.publishSubject(active.spec().config()),
                 rate(perSecond),
-                InitialMessages.meanPayloadBytes(active.live(), active.spec().config()),
+                PreloadPlanner.meanPayloadBytes(active.captured(), active.spec().config()),
                 1,
                 ACK_TIMEOUT,
                 RETRIES);
@@ -103,7 +103,7 @@ final class WorkloadConverter {
     }
 
     private static void addConsumers(ActiveStream active, List<WorkloadSpec> workloads) {
-        for (CapturedCluster.Consumer consumer : active.live().consumers()) {
+        for (CapturedCluster.Consumer consumer : active.captured().consumers()) {
             boolean isImported = active.spec().consumers().stream()
                     .anyMatch(spec -> spec.name().equals(consumer.config().name()));
             if (isImported && consumer.active() && consumer.config().isPull()) {

@@ -109,7 +109,8 @@ final class RestoreActions {
     /** Prints the stream information with an empty name, as the real CLI does. */
     private static void show(CliSession session, StreamInfo stream) {
         StreamConfigBuilder nameless = stream.config().toBuilder().name("");
-        session.print(StreamInfoReport.renderBlock(stream.with(nameless.build()), false, session.reportContext()));
+        session.print(
+                StreamInfoReport.renderBlock(stream.withConfig(nameless.build()), false, session.reportContext()));
     }
 
     static int restoreAccount(CliSession session) throws CommandException {

@@ -12,7 +12,7 @@ import wavetank.sim.scenario.text.SizeFormat;
  * Chooses the messages that each stream starts with. The real byte count is preserved where possible; a stream with
  * very many messages gets fewer, larger ones.
  */
-final class InitialMessages {
+final class PreloadPlanner {
     /** Limit over all streams. Storing this many messages takes a few seconds. */
     private static final long MAX_TOTAL_MESSAGES = 50_000;
 
@@ -27,7 +27,7 @@ final class InitialMessages {
     private final long maxPerStream;
     private final ImportNotes notes;
 
-    InitialMessages(List<CapturedCluster.Stream> streams, ImportNotes notes) {
+    PreloadPlanner(List<CapturedCluster.Stream> streams, ImportNotes notes) {
         this.maxPerStream = fairShare(streams.stream()
                 .map(CapturedCluster.Stream::messages)
                 .filter(messages -> messages > 0)

@@ -12,21 +12,21 @@ import wavetank.sim.scenario.topology.ServerConfig;
  * Drops server options that existing streams violate. Such options were set after the streams were created, and would
  * prevent the scenario from creating the streams on the same servers.
  */
-final class RelaxedOptions {
+final class ViolatedOptionFilter {
     private static final String SECTION = "config";
 
-    private final CapturedCluster live;
+    private final CapturedCluster captured;
     private final ImportNotes notes;
 
-    RelaxedOptions(CapturedCluster live, ImportNotes notes) {
-        this.live = live;
+    ViolatedOptionFilter(CapturedCluster captured, ImportNotes notes) {
+        this.captured = captured;
         this.notes = notes;
     }
 
     /** Returns the cluster without the violated options. */
     CapturedCluster apply() {
-        boolean keepUniqueTag = live.streams().stream().noneMatch(this::hasReplicasInSameZone);
-        boolean keepMaxHaAssets = live.servers().stream().noneMatch(RelaxedOptions::exceedsMaxHaAssets);
+        boolean keepUniqueTag = captured.streams().stream().noneMatch(this::hasReplicasInSameZone);
+        boolean keepMaxHaAssets = captured.servers().stream().noneMatch(ViolatedOptionFilter::exceedsMaxHaAssets);
         if (!keepUniqueTag) {
             notes.add(SECTION, "omitted unique_tag because some streams have two replicas in one zone");
         }
@@ -34,11 +34,16 @@ final class RelaxedOptions {
             notes.add(SECTION, "omitted max_ha_assets because some servers exceed it");
         }
         List<Server> changed = new ArrayList<>();
-        live.servers()
+        captured.servers()
                 .forEach(server ->
                         changed.add(server.withConfig(relax(server.config(), keepUniqueTag, keepMaxHaAssets))));
         return new CapturedCluster(
-                live.time(), changed, live.metaLeader(), live.accounts(), live.streams(), live.latencies());
+                captured.time(),
+                changed,
+                captured.metaLeader(),
+                captured.accounts(),
+                captured.streams(),
+                captured.latencies());
     }
 
     private static ServerConfig relax(ServerConfig config, boolean keepUniqueTag, boolean keepMaxHaAssets) {
@@ -55,7 +60,7 @@ final class RelaxedOptions {
 
     private boolean hasReplicasInSameZone(CapturedCluster.Stream stream) {
         List<String> zones = new ArrayList<>();
-        live.servers().stream()
+        captured.servers().stream()
                 .filter(server -> stream.servers().contains(server.name()))
                 .forEach(server -> server.config().uniqueTag().ifPresent(prefix -> zones.add(zone(server, prefix))));
         return zones.size() > 1 && (zones.contains("") || new TreeSet<>(zones).size() < zones.size());
