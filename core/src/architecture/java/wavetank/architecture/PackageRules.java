@@ -1,6 +1,7 @@
 package wavetank.architecture;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -20,6 +21,11 @@ public final class PackageRules {
     private static final String PROJECT_PREFIX = "wavetank.";
 
     private PackageRules() {}
+
+    /** Returns a rule that no package depends on itself through other packages. Each sub-package counts separately. */
+    public static ArchRule noCycles() {
+        return slices().matching("wavetank.(**)").should().beFreeOfCycles();
+    }
 
     /**
      * Returns a rule that classes depend only on their own layer and the layers allowed for it.

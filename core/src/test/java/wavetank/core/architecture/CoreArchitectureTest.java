@@ -58,7 +58,8 @@ final class CoreArchitectureTest {
                 DeterminismRules.noConsole(),
                 DeterminismRules.noHashOrder(),
                 DeterminismRules.noDefaultLocale(),
-                PackageRules.layers(LAYERS));
+                PackageRules.layers(LAYERS),
+                PackageRules.noCycles());
     }
 
     static Stream<Arguments> violators() {

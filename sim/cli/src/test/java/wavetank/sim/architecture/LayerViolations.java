@@ -1,12 +1,16 @@
 package wavetank.sim.architecture;
 
+import wavetank.sim.architecture.cycle.ParentPackageUser;
 import wavetank.sim.cli.support.ExitCodes;
 import wavetank.sim.cluster.SimCluster;
 
-/** Classes with forbidden dependencies, used to test the layer rule. They are never run. */
+/** Classes with forbidden dependencies, used to test the layer and cycle rules. They are never run. */
 @SuppressWarnings("all")
-final class LayerViolations {
+public final class LayerViolations {
     private LayerViolations() {}
+
+    /** Forms a package cycle with {@link ParentPackageUser}. */
+    public record SubPackageUser(ParentPackageUser other) {}
 
     /** Depends on the engine. */
     static final class EngineUser {

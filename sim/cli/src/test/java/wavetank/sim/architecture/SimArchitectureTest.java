@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import wavetank.architecture.DeterminismRules;
 import wavetank.architecture.PackageRules;
+import wavetank.sim.architecture.cycle.ParentPackageUser;
 
 final class SimArchitectureTest {
     private static final String CLI = "wavetank.sim.cli";
@@ -113,7 +114,8 @@ final class SimArchitectureTest {
                 DeterminismRules.noRandomGenerator(),
                 DeterminismRules.noHashOrder(),
                 DeterminismRules.noDefaultLocale(),
-                PackageRules.layers(LAYERS));
+                PackageRules.layers(LAYERS),
+                PackageRules.noCycles());
     }
 
     static Stream<ArchRule> rulesForDeterministicCode() {
@@ -154,6 +156,15 @@ final class SimArchitectureTest {
         assertThatThrownBy(() -> PackageRules.layers(layers).check(offenders))
                 .isInstanceOf(AssertionError.class)
                 .hasMessageContaining(offender.getSimpleName());
+    }
+
+    @Test
+    void detectsCycleBetweenPackageAndSubPackage() {
+        JavaClasses cycle =
+                new ClassFileImporter().importClasses(LayerViolations.SubPackageUser.class, ParentPackageUser.class);
+        assertThatThrownBy(() -> PackageRules.noCycles().check(cycle))
+                .isInstanceOf(AssertionError.class)
+                .hasMessageContaining("Cycle detected");
     }
 
     @Test

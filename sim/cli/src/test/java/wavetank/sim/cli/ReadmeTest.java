@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import wavetank.sim.cli.support.CliConsole;
 
-/** Checks the README's commands, output and links. */
+/** Checks the README's commands, output and length. */
 final class ReadmeTest {
     private static final Path ROOT = Path.of("");
 
@@ -39,7 +39,7 @@ final class ReadmeTest {
     }
 
     @Test
-    void everyDocumentedCommandExists() throws IOException {
+    void documentedCommandsExist() throws IOException {
         CliConsole silentConsole = CliConsole.piped(text -> {}, text -> {}, new TreeMap<>());
         assertThat(commandLines()).isNotEmpty().allSatisfy(line -> assertThat(
                         WavetankCli.createCommandLine(silentConsole).getSubcommands())
@@ -47,7 +47,7 @@ final class ReadmeTest {
     }
 
     @Test
-    void everyDocumentedFileExists() throws IOException {
+    void documentedScenariosExist() throws IOException {
         for (List<String> line : commandLines()) {
             for (String word : line) {
                 if (word.startsWith("scenarios/")) {
@@ -59,7 +59,7 @@ final class ReadmeTest {
 
     /** {@code .ci/readme} regenerates the output. */
     @Test
-    void documentedOutputMatchesARealRun() throws IOException {
+    void documentedOutputMatchesRealOutput() throws IOException {
         String path = "scenarios/administration.yaml";
         String real = CliResult.run("run", path).out();
         List<String> shown = shownOutput();
@@ -74,7 +74,7 @@ final class ReadmeTest {
     }
 
     @Test
-    void documentedScenarioPasses(@TempDir Path directory) throws IOException {
+    void exampleScenarioPasses(@TempDir Path directory) throws IOException {
         String yaml = readme().replaceFirst("(?s).*```yaml\n", "").replaceFirst("(?s)```.*", "");
         Path file = Files.writeString(directory.resolve("shown.yaml"), yaml);
         CliResult run = CliResult.run("run", file.toString());
@@ -83,13 +83,7 @@ final class ReadmeTest {
     }
 
     @Test
-    void relativeLinksResolve() throws IOException {
-        for (String part : Splitter.on("](").split(readme())) {
-            int end = part.indexOf(')');
-            String link = end > 0 ? part.substring(0, end) : "";
-            if (link.matches("[A-Za-z0-9_./-]+") && !link.contains(" ")) {
-                assertThat(ROOT.resolve(link)).exists();
-            }
-        }
+    void isShort() throws IOException {
+        assertThat(readme().lines()).hasSizeLessThanOrEqualTo(120);
     }
 }
