@@ -8,7 +8,7 @@ import wavetank.sim.run.ScenarioRun;
 import wavetank.sim.scenario.ScenarioException;
 import wavetank.sim.scenario.text.DurationFormat;
 
-/** Executes control commands for a served cluster: scenario actions, {@code status} and {@code setSpeed}. */
+/** Executes control commands for a served cluster: scenario actions, {@code status} and {@code speed}. */
 final class ControlInterpreter {
     private static final String SOURCE = "ctl";
     private static final String STATUS = "status";
