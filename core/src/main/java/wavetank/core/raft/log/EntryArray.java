@@ -54,6 +54,11 @@ final class EntryArray implements EntryBatch {
     }
 
     @Override
+    public int dataSize() {
+        return encodedSize - framingSize(count);
+    }
+
+    @Override
     public boolean operationsOnly() {
         return operationsOnly;
     }

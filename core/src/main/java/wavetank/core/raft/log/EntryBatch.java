@@ -33,9 +33,7 @@ public sealed interface EntryBatch permits Operation, EntryArray {
     int encodedSize();
 
     /** Returns the size in bytes of the entries' data, without any framing. */
-    default int dataSize() {
-        return encodedSize() - EntryArray.framingSize(entryCount());
-    }
+    int dataSize();
 
     /** Returns whether the batch contains no Raft control entries. */
     boolean operationsOnly();

@@ -24,6 +24,11 @@ public non-sealed interface Operation extends Entry, EntryBatch {
     }
 
     @Override
+    default int dataSize() {
+        return size();
+    }
+
+    @Override
     default boolean operationsOnly() {
         return true;
     }
