@@ -8,8 +8,7 @@ Each line has four tab-separated fields: subject, headers ("A: b|C: d"), body an
 A line "wait<tab>ms" waits. A subject of the form "subject@id.flow.gap.sequence.operation" sends a message of a fast
 batch; its response is everything received between the previous message and 0.3 s after this one. Values that depend
 on timing are removed, as in CapturedResponseChecker. The response is "ok" for a created consumer, and
-"no responders" or "timeout" if none arrived. Three placeholders stand for a response: "ok" (consumer created),
-"no responders" (no responders) and "timeout" (timeout).
+"no responders" or "timeout" if none arrived.
 
 Requires nats-server 2.14.5 on the PATH, and nats-py.
 """
