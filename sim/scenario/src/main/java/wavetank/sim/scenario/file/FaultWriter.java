@@ -197,7 +197,7 @@ public final class FaultWriter {
         return "{" + String.join(", ", texts) + "}";
     }
 
-    /** Converts a fault to an item of the {@code faults} list, such as {@code {at: 10s, kill: n1, for: 5s}}. */
+    /** Converts a fault to an item of the "faults" list, such as {@code {at: 10s, kill: n1, for: 5s}}. */
     public static YamlNode toNode(TimelineEntry fault) {
         Action action = fault.action().orElseThrow();
         FlowMap entry = new FlowMap()
