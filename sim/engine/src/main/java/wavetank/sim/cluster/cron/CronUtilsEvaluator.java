@@ -6,6 +6,7 @@ import com.cronutils.parser.CronParser;
 import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -32,7 +33,8 @@ public final class CronUtilsEvaluator implements CronEvaluator {
         private static final int[] FIELD_MAX = {59, 59, 23, 31, 12, 6};
 
         /** One list item: a wildcard, value or range, with an optional step. */
-        private static final Pattern ITEM = Pattern.compile("(?:[*?]|(?<first>\\w+)(?:-\\w+)?)(?:/(?<step>\\d{1,4}))?");
+        private static final Pattern ITEM =
+                Pattern.compile("(?<range>\\*|(?<first>\\w+)(?:-\\w+)?)(?:/(?<step>\\d{1,4}))?");
 
         private static final CronParser PARSER = createParser();
 
@@ -66,7 +68,7 @@ public final class CronUtilsEvaluator implements CronEvaluator {
             for (int i = 0; i < fields.length; i++) {
                 List<String> items = new ArrayList<>();
                 for (String item : fields[i].split(",")) {
-                    items.add(normalizeItem(item, FIELD_MIN[i], FIELD_MAX[i]));
+                    items.add(normalizeItem(item, i));
                 }
                 // For nats-server, a wildcard anywhere in a list makes the whole field unrestricted.
                 fields[i] = items.contains("*") || items.contains("*/1") ? "*" : String.join(",", items);
@@ -78,17 +80,31 @@ public final class CronUtilsEvaluator implements CronEvaluator {
          * Rewrites the two forms that nats-server accepts and cron-utils does not: {@code ?} as a wildcard, and a step
          * that is larger than the field's range and therefore selects only the first value.
          */
-        private static String normalizeItem(String item, int min, int max) {
+        private static String normalizeItem(String original, int field) {
+            String item = original.replace('?', '*');
             Matcher matcher = ITEM.matcher(item);
             if (!matcher.matches()) {
-                throw new IllegalArgumentException("invalid list item: " + item);
+                throw new IllegalArgumentException("invalid list item: " + original);
             }
             String step = matcher.group("step");
-            if (step == null || Integer.parseInt(step) <= max - min) {
-                return item.replace('?', '*');
+            if (step == null || Integer.parseInt(step) <= FIELD_MAX[field] - FIELD_MIN[field]) {
+                validate(item, field);
+                return item;
             }
+            validate(matcher.group("range"), field);
             String first = matcher.group("first");
-            return first == null ? Integer.toString(min) : first;
+            return first == null ? Integer.toString(FIELD_MIN[field]) : first;
+        }
+
+        /**
+         * Parses one item on its own, because normalization may drop all or part of it.
+         *
+         * @throws IllegalArgumentException if the item is invalid in this field
+         */
+        private static void validate(String item, int field) {
+            List<String> fields = new ArrayList<>(Collections.nCopies(FIELD_MAX.length, "*"));
+            fields.set(field, item);
+            PARSER.parse(String.join(" ", fields));
         }
     }
 }
