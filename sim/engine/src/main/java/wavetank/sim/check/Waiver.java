@@ -13,7 +13,7 @@ public enum Waiver {
     UNSAFE_MEMBERSHIP_CHANGE,
     /**
      * In 2.14.5, a member ignored a membership change in its log because an older peer state overrode it or another
-     * change ended it (NATS {@code membChange}). Members may disagree on the peer set afterwards.
+     * change cleared its in-flight marker (NATS {@code membChange}). Members may disagree on the peer set afterwards.
      */
     MEMBERSHIP_CHANGE_IGNORED,
     /** In 2.14.5, a commit counted the acknowledgment of a peer that is being removed. */

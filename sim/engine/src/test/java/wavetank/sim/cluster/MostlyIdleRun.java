@@ -56,7 +56,7 @@ final class MostlyIdleRun {
     private static final int SERVERS = 6;
     private static final int ACTION_KINDS = 17;
 
-    /** In µs. */
+    /** Heartbeat interval in µs. */
     private final long heartbeatInterval;
 
     private final Scale scale;

@@ -66,7 +66,10 @@ class RaftSimulationTest {
         assertThat(group.hasStableLeader()).isTrue();
     }
 
-    /** So it is with real nodes: sim/conformance/membership, {@code DuelingCandidatesOverSlowLinks}. */
+    /**
+     * Real nodes behave the same way; see {@code TestDefectDuelingCandidatesOverSlowLinks} in
+     * sim/conformance/membership.
+     */
     @Test
     void slowLinksCanCauseDuelingCandidatesForManyTerms() {
         assertThat(maxTermsToElectAfterRestart(Latency.uniform(300_000, 500_000)))

@@ -108,7 +108,7 @@ public final class ServedCluster implements AutoCloseable {
     private volatile IntConsumer joinListener = server -> {};
 
     /**
-     * Serves a run that is at t0, and takes exclusive ownership of it.
+     * Serves a run whose setup has finished, and takes exclusive ownership of it.
      *
      * @param output the output that {@code run} writes to
      */

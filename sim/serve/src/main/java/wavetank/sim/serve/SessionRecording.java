@@ -54,8 +54,8 @@ public final class SessionRecording {
         }
 
         /**
-         * Advances a run to t0. With an epoch, t0 is when the simulated clocks reach the real time at which serving was
-         * requested.
+         * Advances a run to t0, the start of its timeline. With an epoch, t0 is when the simulated clocks reach the
+         * real time at which serving was requested.
          */
         void begin(ScenarioRun run) {
             run.startInteractive(epoch.isPresent() ? STARTUP_TIME.toNanos() / Micros.NANOS_PER_MICRO : 0);

@@ -66,7 +66,8 @@ final class SocketServer implements NetworkFrontend {
     private static final int MAX_CONNECTIONS = 65_536;
 
     /**
-     * Limit in bytes for the pending output of all clients. No client may have more pending than the unused part of it.
+     * Limit in bytes for the pending output of all clients. A client is disconnected if its pending output exceeds what
+     * remains of this limit.
      */
     private static final long MAX_TOTAL_PENDING = Runtime.getRuntime().maxMemory() / 4;
 

@@ -60,7 +60,10 @@ final class ProtocolHarness implements NetworkFrontend {
         return of(topology, seed, Optional.empty());
     }
 
-    /** Its servers have tags, as those of {@code sim/conformance/tool/capture}: az:1 to az:3, in turn. */
+    /**
+     * Creates a harness whose servers have the tags az:1 to az:3 in rotation, like those of
+     * {@code sim/conformance/tool/capture}.
+     */
     static ProtocolHarness withZoneTags(String topology, long seed) {
         List<Topology.Cluster> clusters = new ArrayList<>();
         int zones = 0;

@@ -109,7 +109,7 @@ final class ReplicaLocator {
         T find(int server, ServerInspector inspector);
     }
 
-    /** Gives the Raft node of a replica, or null if it is unreplicated. */
+    /** Returns the Raft node of a replica, or null if it is unreplicated. */
     private interface MemberAccessor<T> {
         @Nullable
         RaftMember memberOf(T replica);

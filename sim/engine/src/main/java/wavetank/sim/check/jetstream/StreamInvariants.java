@@ -309,8 +309,8 @@ final class StreamInvariants implements ClusterObserver {
     // ---- final state
 
     /**
-     * Grants the halted waiver to streams with a halted replica and to their consumers. This covers replicas that
-     * halted during a catch-up and not while applying an entry.
+     * Grants {@link Waiver#REPLICA_HALTED} to streams with a halted replica and to their consumers. This covers
+     * replicas that halted during a catch-up rather than while applying an entry.
      */
     void waiveHaltedReplicas() {
         for (StreamAssignment stream : replicas.assignments().streams()) {

@@ -20,8 +20,8 @@ import wavetank.sim.loop.EventLoop;
  * Routes every message by its subject: from clients to subscribers, stream leaders and services, and from servers back
  * to clients.
  *
- * <p>{@link #route} is the only way in for client messages. {@link #respond}, {@link #deliver} and {@link #publish}
- * are the ways out. Servers are identified by index.
+ * <p>All client messages enter through {@link #route}. Servers send through {@link #respond}, {@link #deliver} and
+ * {@link #publish}. Servers are identified by index.
  */
 public final class SubjectRouter {
 

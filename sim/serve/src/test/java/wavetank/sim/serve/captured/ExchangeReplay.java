@@ -391,7 +391,7 @@ final class ExchangeReplay {
     }
 
     /**
-     * Returns the responses to compare. The CLI stops waiting once enough servers have answered a ping, so later
+     * Returns the responses to compare. The CLI stops waiting once enough servers have responded to a ping, so later
      * responses were not captured.
      */
     private static JsonNode capturedServersResponses(ResponseCollector responses, JsonNode exchange, String path) {

@@ -72,8 +72,8 @@ final class TerminalEmulator implements ServedRun.Interaction {
     }
 
     /**
-     * Answers cursor position queries; at the bottom right corner, the answer is the terminal size. Returns the offset
-     * at which to continue scanning.
+     * Responds to cursor position queries; at the bottom right corner, the position is the terminal size. Returns the
+     * offset at which to continue scanning.
      */
     private int answerCursorQueries(Process script, String output, int from) throws IOException {
         int next = from;
