@@ -156,7 +156,7 @@ public enum Invariant {
     }
 
     /** Returns the waivers of this invariant, any one of which is sufficient. */
-    public ImmutableSet<Waiver> excuses() {
+    public ImmutableSet<Waiver> waivers() {
         return waivers;
     }
 }

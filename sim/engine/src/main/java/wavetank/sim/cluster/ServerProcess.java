@@ -40,7 +40,7 @@ import wavetank.sim.json.ResponseWriter;
  * are dropped when it ends.
  */
 final class ServerProcess implements ServerRuntime {
-    private final ServerTransport servers;
+    private final ServerTransport transport;
     private final SubjectRouter router;
     private final SimServer host;
     private final int incarnation;
@@ -60,14 +60,14 @@ final class ServerProcess implements ServerRuntime {
     ServerProcess(
             SimServer host,
             MultiRaftRuntime runtime,
-            ServerTransport servers,
+            ServerTransport transport,
             SubjectRouter router,
             ConnectionRegistry sockets,
             RaftTimings timings) {
         this.host = host;
         this.incarnation = host.incarnation();
         this.runtime = runtime;
-        this.servers = servers;
+        this.transport = transport;
         this.router = router;
         this.sockets = sockets;
         this.timings = timings;
@@ -86,7 +86,7 @@ final class ServerProcess implements ServerRuntime {
     void run(JetStreamServer newServer) {
         server = newServer;
         host.attach(server);
-        if (servers.hosts().size() == 1) {
+        if (transport.hosts().size() == 1) {
             schedule(ServiceTimes.BOOT, this::startRaftNodes);
         }
         server.start();
@@ -139,7 +139,7 @@ final class ServerProcess implements ServerRuntime {
 
     @Override
     public void broadcast(SystemMessage message) {
-        for (Host other : servers.hosts()) {
+        for (Host other : transport.hosts()) {
             if (other != host) {
                 send(other.index(), message);
             }
@@ -148,7 +148,7 @@ final class ServerProcess implements ServerRuntime {
 
     @Override
     public void send(int to, SystemMessage message) {
-        servers.sendSystem(host.index(), to, message);
+        transport.sendSystem(host.index(), to, message);
     }
 
     @Override
@@ -218,7 +218,7 @@ final class ServerProcess implements ServerRuntime {
 
     @Override
     public boolean hasGateways() {
-        return servers.hosts().stream().anyMatch(other -> !other.cluster().equals(host.cluster()));
+        return transport.hosts().stream().anyMatch(other -> !other.cluster().equals(host.cluster()));
     }
 
     @Override

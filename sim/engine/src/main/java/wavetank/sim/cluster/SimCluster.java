@@ -375,7 +375,7 @@ public final class SimCluster {
     }
 
     /** Runs an action in the server's process: now, after it resumes, or never if no process is running. */
-    public void whenAwake(SimServer server, Runnable action) {
+    public void runInProcess(SimServer server, Runnable action) {
         server.runInProcess(action);
     }
 

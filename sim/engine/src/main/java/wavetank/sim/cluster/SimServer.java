@@ -93,7 +93,7 @@ public final class SimServer extends Host {
     }
 
     /** Shifts the server's wall clock by this many µs. Timers are not affected. */
-    public void moveClock(long micros) {
+    public void skewClock(long micros) {
         clock().setSkew(clock().skewMicros() + micros);
     }
 

@@ -103,7 +103,7 @@ public final class EventLoop {
      */
     public void release(Event event, long time, WaitStage stage) {
         event.time = time;
-        event.schedulingOrder = now - stage.headStart;
+        event.schedulingOrder = now - stage.backdateMicros;
         enqueue(event);
     }
 

@@ -15,9 +15,9 @@ public enum WaitStage {
     AT_NODE(3);
 
     /** Amount in µs by which the scheduling time of a released event is backdated. */
-    final long headStart;
+    final long backdateMicros;
 
-    WaitStage(int driver) {
-        headStart = driver * Event.PRIORITY_BOOST;
+    WaitStage(int stage) {
+        backdateMicros = stage * Event.PRIORITY_BOOST;
     }
 }

@@ -80,9 +80,9 @@ public final class CompositeObserver implements ClusterObserver {
 
     @Override
     public void beforeApply(
-            long now, String group, RaftView view, long index, EntryBatch entries, StateMachine driver) {
+            long now, String group, RaftView view, long index, EntryBatch entries, StateMachine stateMachine) {
         for (ClusterObserver observer : observers) {
-            observer.beforeApply(now, group, view, index, entries, driver);
+            observer.beforeApply(now, group, view, index, entries, stateMachine);
         }
     }
 

@@ -30,7 +30,7 @@ record FaultSchedule(RaftProfile profile, int peers, long seed, NetworkProfile n
         LOSE_MESSAGES,
         PROPOSE,
         /** Proposes on every node that considers itself the leader. */
-        LEADERS_PROPOSE,
+        PROPOSE_ON_ALL_LEADERS,
         STEP_DOWN,
         SNAPSHOT,
         PAUSE_APPLY,

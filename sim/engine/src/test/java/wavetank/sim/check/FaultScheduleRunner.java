@@ -196,7 +196,7 @@ final class FaultScheduleRunner {
     private void applyGroupStep(FaultSchedule.Step step, int a) {
         switch (step.kind()) {
             case PROPOSE -> propose(a, step.b());
-            case LEADERS_PROPOSE -> leadersPropose();
+            case PROPOSE_ON_ALL_LEADERS -> proposeOnAllLeaders();
             case STEP_DOWN -> group.stepDown(a);
             case SNAPSHOT -> {
                 if (isActive(a)) {
@@ -313,7 +313,7 @@ final class FaultScheduleRunner {
         }
     }
 
-    private void leadersPropose() {
+    private void proposeOnAllLeaders() {
         for (int server = 0; server < servers; server++) {
             if (isActive(server) && group.node(server).isLeader()) {
                 group.propose(server, new Payload(simulation.now(), server));

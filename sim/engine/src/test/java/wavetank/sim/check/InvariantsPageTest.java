@@ -21,7 +21,7 @@ final class InvariantsPageTest {
 
     /** Returns the expected table row without the description column. */
     private static String row(Invariant invariant) {
-        String waivers = invariant.excuses().stream()
+        String waivers = invariant.waivers().stream()
                 .map(InvariantsPageTest::displayName)
                 .collect(Collectors.joining(", "));
         return invariant.name() + " | " + invariant.title() + " | " + waivers;

@@ -27,7 +27,7 @@ class MutantsTest {
                 new Case(
                         "vote not persisted before the response",
                         Invariant.S1,
-                        FaultMix.VOTES,
+                        FaultMix.COMPETING_CANDIDATES,
                         200,
                         new Mutant()
                                 .with(
@@ -37,7 +37,7 @@ class MutantsTest {
                 new Case(
                         "stale-term entry committed by counting",
                         Invariant.S4,
-                        FaultMix.LEADERS,
+                        FaultMix.LEADER_FAILURES,
                         2_000,
                         new Mutant()
                                 .with(
@@ -52,7 +52,7 @@ class MutantsTest {
                 new Case(
                         "leader counts a removed peer",
                         Invariant.S6,
-                        FaultMix.CHANGES,
+                        FaultMix.MEMBERSHIP_CHANGES,
                         500,
                         new Mutant()
                                 .with(
@@ -62,7 +62,7 @@ class MutantsTest {
                 new Case(
                         "removal of a peer counts as committed when it is appended",
                         Invariant.S9,
-                        FaultMix.CHANGES,
+                        FaultMix.MEMBERSHIP_CHANGES,
                         200,
                         new Mutant()
                                 .with(
@@ -73,7 +73,7 @@ class MutantsTest {
                 new Case(
                         "follower keeps a conflicting suffix",
                         Invariant.S2,
-                        FaultMix.FAULTS,
+                        FaultMix.PROCESS_AND_LINK,
                         200,
                         new Mutant()
                                 .with(
@@ -83,7 +83,7 @@ class MutantsTest {
                 new Case(
                         "truncation below commit",
                         Invariant.S5,
-                        FaultMix.DISORDER,
+                        FaultMix.REORDERING,
                         500,
                         new Mutant()
                                 .with(
@@ -93,7 +93,7 @@ class MutantsTest {
                 new Case(
                         "snapshot applied at a lower index",
                         Invariant.S5,
-                        FaultMix.FAULTS,
+                        FaultMix.PROCESS_AND_LINK,
                         500,
                         new Mutant()
                                 .with(
@@ -108,7 +108,7 @@ class MutantsTest {
                 new Case(
                         "election timer not reset on a granted vote",
                         Invariant.L1,
-                        FaultMix.DISTANCE,
+                        FaultMix.HIGH_LATENCY,
                         500,
                         new Mutant()
                                 .with(
@@ -118,7 +118,7 @@ class MutantsTest {
                 new Case(
                         "catch-up never resumes after an abort",
                         Invariant.L2,
-                        FaultMix.FAULTS,
+                        FaultMix.PROCESS_AND_LINK,
                         500,
                         new Mutant()
                                 .with(

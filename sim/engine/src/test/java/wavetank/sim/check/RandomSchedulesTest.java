@@ -208,7 +208,7 @@ class RandomSchedulesTest {
                 new Step(Kind.HEAL, 58, 0, 2_238),
                 new Step(Kind.LOSE_MESSAGES, 22, 14, 7_834),
                 new Step(Kind.STEP_DOWN, 60, 0, 22_669),
-                new Step(Kind.LEADERS_PROPOSE, 14, 55, 259),
+                new Step(Kind.PROPOSE_ON_ALL_LEADERS, 14, 55, 259),
                 new Step(Kind.HEAL, 27, 100, 19_805),
                 new Step(Kind.KILL, 12, 110, 4_031),
                 new Step(Kind.KILL_LEADER, 27, 36, 1_327),

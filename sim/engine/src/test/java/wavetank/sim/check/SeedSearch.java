@@ -16,17 +16,17 @@ public final class SeedSearch {
     /** The faults and network from which schedules are generated, chosen to provoke particular violations. */
     enum FaultMix {
         /** All process and link faults. */
-        FAULTS(FaultSchedule.NetworkProfile.LAN, 60),
+        PROCESS_AND_LINK(FaultSchedule.NetworkProfile.LAN, 60),
         /** All process and link faults, with message reordering. */
-        DISORDER(FaultSchedule.NetworkProfile.DATAGRAMS, 60),
+        REORDERING(FaultSchedule.NetworkProfile.DATAGRAMS, 60),
         /** Proposals on leaders that are partitioned or killed and then return. */
-        LEADERS(FaultSchedule.NetworkProfile.SLOW, 60),
+        LEADER_FAILURES(FaultSchedule.NetworkProfile.SLOW, 60),
         /** Process and link faults, with membership changes. */
-        CHANGES(FaultSchedule.NetworkProfile.SLOW, 60),
+        MEMBERSHIP_CHANGES(FaultSchedule.NetworkProfile.SLOW, 60),
         /** Competing candidates on intermittently slow links, with voter restarts. */
-        VOTES(FaultSchedule.NetworkProfile.SLOW, 600),
+        COMPETING_CANDIDATES(FaultSchedule.NetworkProfile.SLOW, 600),
         /** High latencies and leader kills. */
-        DISTANCE(FaultSchedule.NetworkProfile.UNEVEN, 60);
+        HIGH_LATENCY(FaultSchedule.NetworkProfile.UNEVEN, 60);
 
         private final FaultSchedule.NetworkProfile network;
         private final int steps;
@@ -38,17 +38,17 @@ public final class SeedSearch {
 
         private boolean includes(Kind kind) {
             return switch (this) {
-                case FAULTS, DISORDER -> !kind.changesMembers() && !kind.losesData();
-                case CHANGES -> !kind.losesData();
-                case LEADERS ->
-                    kind == Kind.LEADERS_PROPOSE
+                case PROCESS_AND_LINK, REORDERING -> !kind.changesMembers() && !kind.losesData();
+                case MEMBERSHIP_CHANGES -> !kind.losesData();
+                case LEADER_FAILURES ->
+                    kind == Kind.PROPOSE_ON_ALL_LEADERS
                             || kind == Kind.PARTITION
                             || kind == Kind.HEAL
                             || kind == Kind.KILL_LEADER
                             || kind == Kind.START_ALL;
-                case VOTES ->
+                case COMPETING_CANDIDATES ->
                     kind == Kind.RESTART || kind == Kind.SLOW || kind == Kind.KILL_LEADER || kind == Kind.START_ALL;
-                case DISTANCE -> kind == Kind.PROPOSE || kind == Kind.KILL_LEADER;
+                case HIGH_LATENCY -> kind == Kind.PROPOSE || kind == Kind.KILL_LEADER;
             };
         }
 

@@ -145,11 +145,11 @@ final class ClusterFaultsTest {
     @Test
     void killedServerIsReportedOfflineOnlyAfterMinutes() {
         SimServer victim = followerThatIsNotMetaLeader();
-        SimClient lost = client(victim);
+        SimClient client = client(victim);
         cluster.kill(victim);
         assertThat(victim.state()).isEqualTo(ServerState.KILLED);
         assertThat(victim.isRunning()).isFalse();
-        assertThat(lost.isConnected()).isFalse();
+        assertThat(client.isConnected()).isFalse();
         long killed = cluster.now();
         await("reported offline", 250 * SECOND, () -> isOffline(victim));
         assertThat(cluster.now() - killed).isBetween(150 * SECOND, 240 * SECOND);

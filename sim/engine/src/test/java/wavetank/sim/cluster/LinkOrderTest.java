@@ -98,7 +98,7 @@ class LinkOrderTest {
             cluster.loop().at(at, () -> undoActions.values().forEach(Runnable::run));
             cluster.loop().runUntil(at + 10 * SECOND);
             assertThat(entries).as("entries").isEqualTo(numbers);
-            assertThat(serverMessages).as("letters").isEqualTo(numbers);
+            assertThat(serverMessages).as("non-Raft messages").isEqualTo(numbers);
         }
 
         private void send(int number) {

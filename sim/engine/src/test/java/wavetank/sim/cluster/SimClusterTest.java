@@ -17,7 +17,7 @@ import wavetank.sim.cluster.client.SimClient;
 
 /** Smoke test of the JetStream API on a simulated cluster. */
 class SimClusterTest {
-    private static SimCluster five(long seed) {
+    private static SimCluster fiveServerCluster(long seed) {
         List<ClusterSpec.Server> servers = new ArrayList<>();
         for (int i = 1; i <= 5; i++) {
             servers.add(ClusterSpec.server("n" + i + "-c1", "C1"));
@@ -45,7 +45,7 @@ class SimClusterTest {
 
     @Test
     void electsAMetaLeaderAndPlacesAStream() {
-        SimCluster cluster = five(42);
+        SimCluster cluster = fiveServerCluster(42);
         cluster.startAll();
         cluster.loop().runUntil(15 * SECOND);
         SimClient client = cluster.connect(cluster.servers().get(0), "APP", "app");
@@ -74,7 +74,7 @@ class SimClusterTest {
 
     @Test
     void wildcardSubscriberSeesApiRequestsOfBothKindsOfClient() {
-        SimCluster cluster = five(42);
+        SimCluster cluster = fiveServerCluster(42);
         cluster.startAll();
         cluster.loop().runUntil(15 * SECOND);
         SimServer server = cluster.servers().get(0);

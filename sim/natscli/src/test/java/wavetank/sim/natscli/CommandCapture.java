@@ -47,8 +47,8 @@ public record CommandCapture(
                 CliStyle.forName(fields[1]).orElseThrow(),
                 Integer.parseInt(fields[2]),
                 Integer.parseInt(fields[3]),
-                inputSpec.startsWith("ask:")
-                        ? List.of(inputSpec.substring("ask:".length()).split(",", -1))
+                inputSpec.startsWith("keys:")
+                        ? List.of(inputSpec.substring("keys:".length()).split(",", -1))
                         : null,
                 inputSpec.startsWith("in:")
                         ? inputSpec.substring("in:".length()).replace("\\n", "\n")

@@ -74,8 +74,8 @@ public final class ServedCluster implements AutoCloseable {
     private static final long STOP_GRACE_MILLIS = 2_000;
 
     private static final long BUSY_NANOS = 50_000_000;
-    private static final long SHORT_PARK = 100_000;
-    private static final long LONG_PARK = 1_000_000;
+    private static final long SHORT_PARK_NANOS = 100_000;
+    private static final long LONG_PARK_NANOS = 1_000_000;
 
     private final MpscArrayQueue<ExternalInput> queue = new MpscArrayQueue<>(QUEUE_CAPACITY);
 
@@ -309,7 +309,7 @@ public final class ServedCluster implements AutoCloseable {
         queuedBytes.addAndGet(payloadBytes(input));
         while (!queue.offer(input) && !stopping) {
             LockSupport.unpark(thread);
-            LockSupport.parkNanos(LONG_PARK);
+            LockSupport.parkNanos(LONG_PARK_NANOS);
         }
         if (parked) {
             LockSupport.unpark(thread);
@@ -337,7 +337,7 @@ public final class ServedCluster implements AutoCloseable {
                 if (busy) {
                     busyAt = now;
                 } else if (!timeScale.isMax() || driver.connectionCount() == 0) {
-                    park(now - busyAt < BUSY_NANOS ? SHORT_PARK : LONG_PARK);
+                    park(now - busyAt < BUSY_NANOS ? SHORT_PARK_NANOS : LONG_PARK_NANOS);
                 }
             }
         } catch (CancellationException e) {

@@ -38,11 +38,11 @@ public final class SessionRecording {
      * The definition of a served cluster.
      *
      * @param name the scenario file name, or a topology
-     * @param formatFields the scenario file's content; empty for a topology
+     * @param scenarioText the scenario file's content; empty for a topology
      * @param epoch wall-clock time at virtual time 0, overriding the scenario's; if present, serving starts when
      *     the simulated clocks reach the real time
      */
-    public record Source(String name, String formatFields, Optional<Instant> epoch) {
+    public record Source(String name, String scenarioText, Optional<Instant> epoch) {
         /**
          * Virtual time allowed for the cluster to form and create its streams. The simulated clocks start this long
          * before the real time.
@@ -63,9 +63,9 @@ public final class SessionRecording {
 
         /** Returns the scenario that this source defines. */
         public Scenario scenario() {
-            ScenarioBuilder builder = formatFields.isEmpty()
+            ScenarioBuilder builder = scenarioText.isEmpty()
                     ? Scenario.builder(name, TopologySpecParser.parse(name))
-                    : ScenarioReader.read(name, formatFields).toBuilder();
+                    : ScenarioReader.read(name, scenarioText).toBuilder();
             builder.epoch(epoch.orElse(builder.epoch()));
             return builder.build();
         }
@@ -90,13 +90,13 @@ public final class SessionRecording {
     // ---- writing
 
     static List<String> header(Source source, long seed, List<Integer> ports) {
-        List<String> texts = ports.stream().map(Object::toString).toList();
+        List<String> portTokens = ports.stream().map(Object::toString).toList();
         return List.of(
                 VERSION,
-                "source " + encode(source.name()) + " " + encode(source.formatFields())
+                "source " + encode(source.name()) + " " + encode(source.scenarioText())
                         + source.epoch().map(epoch -> " " + epoch).orElse(""),
                 "seed " + seed,
-                "ports " + String.join(" ", texts));
+                "ports " + String.join(" ", portTokens));
     }
 
     static String formatInput(long time, ExternalInput input) {
@@ -159,11 +159,11 @@ public final class SessionRecording {
             throw new InvalidRecordingException(
                     "not a recording of wavetank serve (expected the first line '" + VERSION + "')");
         }
-        String[] origin = lines.get(1).split(" ");
+        String[] sourceTokens = lines.get(1).split(" ");
         Source source = new Source(
-                decode(origin[1]),
-                decode(origin[2]),
-                Arrays.stream(origin).skip(3).findFirst().map(Instant::parse));
+                decode(sourceTokens[1]),
+                decode(sourceTokens[2]),
+                Arrays.stream(sourceTokens).skip(3).findFirst().map(Instant::parse));
         long seed = Long.parseLong(lines.get(2).split(" ")[1]);
         List<Integer> ports = new ArrayList<>();
         for (String port : lines.get(3).substring("ports ".length()).split(" ")) {

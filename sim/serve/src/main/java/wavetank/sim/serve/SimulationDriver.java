@@ -171,13 +171,13 @@ final class SimulationDriver implements ClientConnection.Owner {
     private void fireTimer(long connection, Consumer<ClientConnection> action) {
         ClientConnection client = connections.get(connection);
         if (client != null) {
-            cluster.whenAwake(client.server(), () -> action.accept(client));
+            cluster.runInProcess(client.server(), () -> action.accept(client));
         }
     }
 
     /** Runs an action for an input once the client link is open and the server is not paused. */
     private void runOnServer(SimServer server, Runnable action) {
-        cluster.clientLinks().toServer(server.index(), () -> cluster.whenAwake(server, action));
+        cluster.clientLinks().toServer(server.index(), () -> cluster.runInProcess(server, action));
     }
 
     private void open(ExternalInput.Connected connected) {

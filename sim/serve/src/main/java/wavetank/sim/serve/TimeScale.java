@@ -11,7 +11,7 @@ final class TimeScale {
     static final double MAX = Double.POSITIVE_INFINITY;
 
     private static final double MAX_FACTOR = 10_000;
-    private static final long NANOS = 1_000;
+    private static final long NANOS_PER_MICRO = 1_000;
 
     /** Virtual µs to advance between two polls for input at {@link #MAX} speed. */
     private static final long MAX_SPEED_STEP = 2_000;
@@ -62,11 +62,6 @@ final class TimeScale {
         if (isMax()) {
             return now + MAX_SPEED_STEP;
         }
-        return virtualStart + (long) ((double) (wallNanos - wallStart) / NANOS * speed);
-    }
-
-    /** Returns the wall-clock duration in ns of a virtual duration. */
-    long wallNanos(long virtualMicros) {
-        return isMax() || speed == 0 ? 0 : (long) (virtualMicros * NANOS / speed);
+        return virtualStart + (long) ((double) (wallNanos - wallStart) / NANOS_PER_MICRO * speed);
     }
 }

@@ -135,11 +135,11 @@ final class JavaClientStoresTest {
         try (Connection connection = connect()) {
             connection
                     .keyValueManagement()
-                    .create(KeyValueConfiguration.builder("BOAT")
+                    .create(KeyValueConfiguration.builder("CONFIG")
                             .maxHistoryPerKey(5)
                             .replicas(3)
                             .build());
-            KeyValue bucket = connection.keyValue("BOAT");
+            KeyValue bucket = connection.keyValue("CONFIG");
             List<String> seen = new CopyOnWriteArrayList<>();
             bucket.watchAll(new KeyValueWatcher() {
                 @Override
@@ -149,35 +149,35 @@ final class JavaClientStoresTest {
 
                 @Override
                 public void endOfData() {
-                    seen.add("all");
+                    seen.add("end of data");
                 }
             });
-            bucket.put("mast", "oak");
-            long revision = bucket.put("mast", "pine");
-            bucket.put("keel", "lead");
-            assertThat(bucket.update("mast", "ash", revision)).isEqualTo(4);
-            assertThatThrownBy(() -> bucket.update("mast", "elm", revision)).hasMessageContaining("10071");
-            assertThatThrownBy(() -> bucket.create("keel", "iron".getBytes(StandardCharsets.UTF_8)))
+            bucket.put("color", "red");
+            long revision = bucket.put("color", "green");
+            bucket.put("shape", "round");
+            assertThat(bucket.update("color", "blue", revision)).isEqualTo(4);
+            assertThatThrownBy(() -> bucket.update("color", "black", revision)).hasMessageContaining("10071");
+            assertThatThrownBy(() -> bucket.create("shape", "square".getBytes(StandardCharsets.UTF_8)))
                     .isInstanceOf(JetStreamApiException.class);
-            execute("kill leader of KV_BOAT");
-            assertThat(retry(() -> bucket.get("mast").getValueAsString())).isEqualTo("ash");
-            retry(() -> bucket.put("sail", "red"));
+            execute("kill leader of KV_CONFIG");
+            assertThat(retry(() -> bucket.get("color").getValueAsString())).isEqualTo("blue");
+            retry(() -> bucket.put("size", "large"));
             restartKilledServers();
-            await("the restarted replica to catch up", () -> isCurrent(connection, "KV_BOAT"));
-            assertThat(retry(() -> bucket.history("mast")).stream().map(KeyValueEntry::getValueAsString))
-                    .containsExactly("oak", "pine", "ash");
+            await("the restarted replica to catch up", () -> isCurrent(connection, "KV_CONFIG"));
+            assertThat(retry(() -> bucket.history("color")).stream().map(KeyValueEntry::getValueAsString))
+                    .containsExactly("red", "green", "blue");
             retry(() -> {
-                bucket.delete("keel");
+                bucket.delete("shape");
                 return "";
             });
-            assertThat(bucket.get("keel")).isNull();
+            assertThat(bucket.get("shape")).isNull();
             List<String> keys = retry(bucket::keys);
-            assertThat(keys).containsExactlyInAnyOrder("mast", "sail");
-            bucket.purge("mast");
-            assertThat(bucket.history("mast").stream().map(KeyValueEntry::getOperation))
+            assertThat(keys).containsExactlyInAnyOrder("color", "size");
+            bucket.purge("color");
+            assertThat(bucket.history("color").stream().map(KeyValueEntry::getOperation))
                     .containsExactly(KeyValueOperation.PURGE);
-            await("the purge event", () -> seen.contains("mast PURGE"));
-            assertThat(seen).startsWith("all", "mast PUT").contains("sail PUT", "keel DELETE");
+            await("the purge event", () -> seen.contains("color PURGE"));
+            assertThat(seen).startsWith("end of data", "color PUT").contains("size PUT", "shape DELETE");
         }
     }
 
@@ -186,21 +186,23 @@ final class JavaClientStoresTest {
         try (Connection connection = connect()) {
             connection
                     .objectStoreManagement()
-                    .create(ObjectStoreConfiguration.builder("HOLD").replicas(3).build());
-            ObjectStore store = connection.objectStore("HOLD");
+                    .create(ObjectStoreConfiguration.builder("FILES")
+                            .replicas(3)
+                            .build());
+            ObjectStore store = connection.objectStore("FILES");
             byte[] data = new byte[300_000];
             new Random(1).nextBytes(data);
-            assertThat(store.put("cargo", data).getChunks()).isEqualTo(3);
-            execute("nats stream cluster step-down OBJ_HOLD");
+            assertThat(store.put("report", data).getChunks()).isEqualTo(3);
+            execute("nats stream cluster step-down OBJ_FILES");
             ByteArrayOutputStream out = new ByteArrayOutputStream();
             retry(() -> {
                 out.reset();
-                return store.get("cargo", out);
+                return store.get("report", out);
             });
             assertThat(out.toByteArray()).isEqualTo(data);
             assertThat(store.getList()).hasSize(1);
-            store.delete("cargo");
-            assertThat(store.getInfo("cargo")).isNull();
+            store.delete("report");
+            assertThat(store.getInfo("report")).isNull();
         }
     }
 
@@ -208,17 +210,17 @@ final class JavaClientStoresTest {
         JetStream publisher = connection.jetStream();
         for (int i = 0; i < MESSAGES; i++) {
             if (i == MESSAGES / 3) {
-                execute("kill leader of " + stream + "");
+                execute("kill leader of " + stream);
             } else if (i == 2 * MESSAGES / 3) {
                 restartKilledServers();
                 execute("nats stream cluster step-down " + stream);
             }
             String body = String.format("%03d", i);
-            PublishOptions once = PublishOptions.builder()
+            PublishOptions options = PublishOptions.builder()
                     .messageId(body)
                     .streamTimeout(Duration.ofSeconds(1))
                     .build();
-            retry(() -> publisher.publish(stream + ".x", body.getBytes(StandardCharsets.UTF_8), once));
+            retry(() -> publisher.publish(stream + ".x", body.getBytes(StandardCharsets.UTF_8), options));
             acknowledged.add(body);
         }
     }
@@ -243,8 +245,8 @@ final class JavaClientStoresTest {
             PushSubscribeOptions options = PushSubscribeOptions.builder()
                     .configuration(ConsumerConfiguration.builder()
                             .durable("D")
-                            .deliverSubject("boxes")
-                            .deliverGroup("crew")
+                            .deliverSubject("deliveries")
+                            .deliverGroup("workers")
                             .build())
                     .build();
             for (int member = 0; member < 2; member++) {
@@ -252,7 +254,7 @@ final class JavaClientStoresTest {
                         .jetStream()
                         .subscribe(
                                 "PUSHED.>",
-                                "crew",
+                                "workers",
                                 dispatcher,
                                 message -> {
                                     received.add(text(message.getData()));

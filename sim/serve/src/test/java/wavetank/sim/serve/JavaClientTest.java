@@ -114,18 +114,18 @@ final class JavaClientTest {
     }
 
     @Test
-    void streamsAreManagedAndPublishesAcknowledgedOnce() throws Exception {
+    void managesStreamsAndDeduplicatesPublishes() throws Exception {
         try (Connection connection = connect(cluster.urls())) {
             assertThat(connection.getServerInfo().getVersion()).isEqualTo("2.14.5");
             StreamInfo created = create(connection, "MANAGED");
             assertThat(created.getClusterInfo().getReplicas()).hasSize(2);
             JetStream stream = connection.jetStream();
-            PublishOptions once = PublishOptions.builder()
+            PublishOptions options = PublishOptions.builder()
                     .messageId("one")
                     .expectedStream("MANAGED")
                     .build();
-            PublishAck first = stream.publish("MANAGED.a", bytes("1"), once);
-            PublishAck second = stream.publish("MANAGED.a", bytes("1"), once);
+            PublishAck first = stream.publish("MANAGED.a", bytes("1"), options);
+            PublishAck second = stream.publish("MANAGED.a", bytes("1"), options);
             assertThat(List.of(first.getSeqno(), second.getSeqno())).containsExactly(1L, 1L);
             assertThat(second.isDuplicate()).isTrue();
             JetStreamManagement management = connection.jetStreamManagement();
@@ -138,7 +138,7 @@ final class JavaClientTest {
     }
 
     @Test
-    void aConsumerIsPulledAndAcknowledged() throws Exception {
+    void pullConsumerDeliversAndAcceptsAcks() throws Exception {
         try (Connection connection = connect(cluster.urls())) {
             create(connection, "PULLED");
             JetStream stream = connection.jetStream();

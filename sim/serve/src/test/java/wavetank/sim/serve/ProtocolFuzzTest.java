@@ -26,12 +26,12 @@ final class ProtocolFuzzTest {
             HARNESS.handle(new ExternalInput.Disconnected(client));
         }
         assertThat(HARNESS.driver().connectionCount()).isEqualTo(before);
-        assertThat(runValidClient()).contains("MSG well 1 2\r\nok\r\n");
+        assertThat(runValidClient()).contains("MSG test 1 2\r\nok\r\n");
     }
 
     private static String runValidClient() {
         long client = HARNESS.login(1, ProtocolHarness.APP);
-        HARNESS.send(client, "SUB well 1\r\nPUB well 2\r\nok\r\n");
+        HARNESS.send(client, "SUB test 1\r\nPUB test 2\r\nok\r\n");
         String received = HARNESS.receive(client);
         HARNESS.handle(new ExternalInput.Disconnected(client));
         return received;

@@ -208,7 +208,7 @@ final class ProtocolHarness implements NetworkFrontend {
     /** Returns the server's response to a monitoring request. */
     MonitoringEndpoint.Response httpGet(int server, String target) {
         handle(new ExternalInput.MonitoringRequest(++lastConnectionId, server, target));
-        await("a page", () -> httpResponses.size() == 1);
+        await("an HTTP response", () -> httpResponses.size() == 1);
         return httpResponses.remove(0);
     }
 

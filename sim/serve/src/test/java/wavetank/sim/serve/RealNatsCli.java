@@ -21,7 +21,7 @@ public record RealNatsCli(Path program, Path home) {
         Optional<RealNatsCli> found = find().map(program -> new RealNatsCli(program, home));
         if (found.isEmpty()) {
             System.out.println(
-                    "SKIPPED " + testName + ": there is no nats tool (https://github.com/nats-io/natscli) to run");
+                    "SKIPPED " + testName + ": the nats CLI (https://github.com/nats-io/natscli) is not installed");
         }
         return found;
     }

@@ -35,7 +35,7 @@ final class RealNatsCliTest {
 
     @BeforeAll
     static void serve() throws Exception {
-        Optional<RealNatsCli> found = RealNatsCli.find(home, "RealToolTest");
+        Optional<RealNatsCli> found = RealNatsCli.find(home, "RealNatsCliTest");
         Assumptions.assumeTrue(found.isPresent(), "the nats CLI is not installed");
         cli = found.get();
         cluster = ServedCluster.start(ServedCluster.Settings.of("C1:3", 1, "1x"));
@@ -103,14 +103,14 @@ final class RealNatsCliTest {
 
     @Test
     void messagesAreConsumedAndAcknowledged() throws Exception {
-        assertThat(app("stream add TAKEN --subjects taken --replicas 3 --defaults")
+        assertThat(app("stream add CONSUMED --subjects consumed --replicas 3 --defaults")
                         .exit())
                 .isZero();
-        assertThat(app("consumer add TAKEN C --pull --defaults").exit()).isZero();
-        assertThat(app("pub --jetstream taken hello").exit()).isZero();
-        assertThat(app("consumer next TAKEN C").text()).contains("hello", "Acknowledged message");
-        assertThat(app("consumer info TAKEN C").text()).contains("Outstanding Acks: 0 out of maximum 1,000");
-        Result removed = app("stream rm TAKEN -f");
+        assertThat(app("consumer add CONSUMED C --pull --defaults").exit()).isZero();
+        assertThat(app("pub --jetstream consumed hello").exit()).isZero();
+        assertThat(app("consumer next CONSUMED C").text()).contains("hello", "Acknowledged message");
+        assertThat(app("consumer info CONSUMED C").text()).contains("Outstanding Acks: 0 out of maximum 1,000");
+        Result removed = app("stream rm CONSUMED -f");
         assertThat(removed.exit()).as(removed.text()).isZero();
     }
 
@@ -123,9 +123,10 @@ final class RealNatsCliTest {
 
     @Test
     void leadersStepDown() throws Exception {
-        assertThat(app("stream add LED --subjects led --replicas 3 --defaults").exit())
+        assertThat(app("stream add STEPDOWN --subjects stepdown --replicas 3 --defaults")
+                        .exit())
                 .isZero();
-        assertThat(app("stream cluster step-down LED").text()).contains("New leader elected");
+        assertThat(app("stream cluster step-down STEPDOWN").text()).contains("New leader elected");
         assertThat(admin("server cluster step-down").text()).contains("New leader elected");
     }
 

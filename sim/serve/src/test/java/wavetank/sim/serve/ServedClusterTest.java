@@ -129,7 +129,7 @@ final class ServedClusterTest {
             long client = harness.login(i % 3, LOGIN);
             harness.send(client, "SUB of" + i + " 1\r\nPUB $JS.API.STREAM.DELETE.S of" + i + " 0\r\n\r\n");
             harness.runFor(300_000);
-            assertThat(harness.receive(client)).as("try %d", i).contains("\"success\":true");
+            assertThat(harness.receive(client)).as("attempt %d", i).contains("\"success\":true");
         }
     }
 
@@ -195,7 +195,7 @@ final class ServedClusterTest {
     }
 
     @Test
-    void aClientThatIsKickedLosesItsConnection() {
+    void kickedClientLosesItsConnection() {
         ProtocolHarness harness = ProtocolHarness.of("C1:3", 5);
         String id = clientId(harness.receive(harness.connect(0)));
         long client = harness.login(0, LOGIN);

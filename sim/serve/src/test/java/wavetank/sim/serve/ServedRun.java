@@ -26,22 +26,22 @@ import wavetank.sim.run.ScenarioRun;
  * <p>Virtual time follows the wall clock only while a program is connected, so a busy machine does not age the cluster.
  */
 public final class ServedRun implements AutoCloseable {
-    private static final long NANOS = 1_000;
+    private static final long NANOS_PER_MICRO = 1_000;
 
     /** Maximum virtual µs per iteration. Beyond that, virtual time falls behind. */
     private static final long MAX_STEP = 5_000;
 
-    private static final int TRIES = 5;
-    private static final long TIMEOUT = 40_000_000_000L;
+    private static final int MAX_RETRIES = 5;
+    private static final long TIMEOUT_NANOS = 40_000_000_000L;
 
     /** Each JVM uses its own port range, so that no other test takes the port of a stopped server. */
-    private static final AtomicInteger PORTS =
+    private static final AtomicInteger NEXT_PORT =
             new AtomicInteger(12_000 + (int) (ProcessHandle.current().pid() % 60) * 300);
 
     /** Time after which a process that ignores SIGINT is terminated. */
     private static final long INTERRUPT_TIMEOUT_SECONDS = 5;
 
-    private static final long PARK = 300_000;
+    private static final long PARK_NANOS = 300_000;
 
     /** Virtual µs for a newly connected program to send its commands. */
     private static final long CONNECT_GRACE = 500_000;
@@ -97,7 +97,7 @@ public final class ServedRun implements AutoCloseable {
     private static List<Integer> freePorts(int count) {
         List<Integer> free = new ArrayList<>();
         while (free.size() < count) {
-            int port = PORTS.getAndIncrement();
+            int port = NEXT_PORT.getAndIncrement();
             try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
                 free.add(socket.getLocalPort());
             } catch (BindException e) {
@@ -117,7 +117,7 @@ public final class ServedRun implements AutoCloseable {
     /** Starts a program that stays connected until {@link #stopBackgroundProcesses} or {@link #close}. */
     public void startInBackground(ProcessBuilder program) {
         try {
-            Path output = Files.createTempFile("beside", ".txt"); // A pipe would eventually fill up.
+            Path output = Files.createTempFile("background", ".txt"); // A pipe would eventually fill up.
             background.add(new BackgroundProcess(
                     program.redirectOutput(output.toFile()).start(), output));
         } catch (IOException e) {
@@ -195,7 +195,7 @@ public final class ServedRun implements AutoCloseable {
     /** Runs a program to completion. Retries if it timed out waiting for INFO, which happens on a busy machine. */
     public RealNatsCli.Result run(ProcessBuilder program, Interaction interaction) {
         RealNatsCli.Result result = runOnce(program, interaction);
-        for (int i = 0; i < TRIES && result.text().contains("i/o timeout"); i++) {
+        for (int i = 0; i < MAX_RETRIES && result.text().contains("i/o timeout"); i++) {
             result = runOnce(program, interaction);
         }
         return result;
@@ -211,7 +211,7 @@ public final class ServedRun implements AutoCloseable {
             long before = startedAt;
             while (!text.isDone() || driver.connectionCount() > others) {
                 before = runIteration(before);
-                if (before - startedAt > TIMEOUT) {
+                if (before - startedAt > TIMEOUT_NANOS) {
                     // Unlike Process.destroyForcibly(), this keeps the output readable.
                     process.toHandle().destroyForcibly();
                 }
@@ -237,7 +237,7 @@ public final class ServedRun implements AutoCloseable {
     private long runIteration(long before) {
         long wall = System.nanoTime();
         if (driver.connectionCount() > 0) {
-            driver.advanceTo(driver.now() + Math.min(MAX_STEP, (wall - before) / NANOS));
+            driver.advanceTo(driver.now() + Math.min(MAX_STEP, (wall - before) / NANOS_PER_MICRO));
         }
         boolean idle = queue.isEmpty();
         for (ExternalInput next = queue.poll(); next != null; next = queue.poll()) {
@@ -245,7 +245,7 @@ public final class ServedRun implements AutoCloseable {
         }
         driver.flush();
         if (idle) {
-            LockSupport.parkNanos(PARK);
+            LockSupport.parkNanos(PARK_NANOS);
         }
         return wall;
     }

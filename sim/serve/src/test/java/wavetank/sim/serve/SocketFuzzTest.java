@@ -96,7 +96,7 @@ final class SocketFuzzTest {
                         .hasMessageMatching("(?i).*(reset|pipe|abort|closed).*");
             }
         }
-        assertThat(runValidClient()).contains("MSG well 1 2\r\nok\r\n");
+        assertThat(runValidClient()).contains("MSG test 1 2\r\nok\r\n");
         for (Socket socket : openSockets) {
             socket.close();
         }
@@ -134,7 +134,7 @@ final class SocketFuzzTest {
     private static String runValidClient() throws IOException {
         try (Socket socket = connect(1)) {
             socket.getOutputStream()
-                    .write((ProtocolHarness.APP + "SUB well 1\r\nPUB well 2\r\nok\r\nPING\r\n").getBytes(US_ASCII));
+                    .write((ProtocolHarness.APP + "SUB test 1\r\nPUB test 2\r\nok\r\nPING\r\n").getBytes(US_ASCII));
             StringBuilder received = new StringBuilder();
             while (received.indexOf("PONG") < 0) {
                 int next = socket.getInputStream().read();

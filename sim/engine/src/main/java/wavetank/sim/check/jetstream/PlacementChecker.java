@@ -47,7 +47,7 @@ final class PlacementChecker {
         if (before != null) {
             added.removeAll(before.group().peers());
         }
-        boolean isRefill = before != null
+        boolean isReplacingPeers = before != null
                 && before.group().peers().size() < before.config().numReplicas()
                 && peers.containsAll(before.group().peers());
         for (int peer : added) {
@@ -55,12 +55,12 @@ final class PlacementChecker {
             if ((removed >>> peer & 1) != 0) {
                 return server.name() + " was removed from the cluster";
             }
-            String problem = isRefill ? "" : checkPlacement(server, next);
+            String problem = isReplacingPeers ? "" : checkPlacement(server, next);
             if (!problem.isEmpty()) {
                 return problem;
             }
         }
-        return isRefill ? "" : checkUniqueTag(added);
+        return isReplacingPeers ? "" : checkUniqueTag(added);
     }
 
     /**

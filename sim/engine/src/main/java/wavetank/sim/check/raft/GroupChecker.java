@@ -323,7 +323,7 @@ final class GroupChecker {
                     server,
                     "entry " + index + " is stored on " + view.quorumSize() + " of "
                             + reporter.serverNames(view.peers()),
-                    "it is stored on " + reporter.serverNames(holders(index, term)));
+                    "it is stored on " + reporter.serverNames(serversWithEntry(index, term)));
         }
     }
 
@@ -347,7 +347,7 @@ final class GroupChecker {
         return has || (termAtLoss[server] >= term && lastAtLoss[server] >= index);
     }
 
-    private long holders(long index, long term) {
+    private long serversWithEntry(long index, long term) {
         long holders = 0;
         for (int server = 0; server < observations.length; server++) {
             holders |= hasEntry(server, index, term) ? 1L << server : 0;

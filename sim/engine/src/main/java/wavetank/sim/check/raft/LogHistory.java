@@ -14,16 +14,16 @@ final class LogHistory {
         final EntryBatch entries;
 
         /** The server on which the entry was first observed. */
-        final int holder;
+        final int firstServer;
 
         /** The next entry with the same index and a different term. */
         private final @Nullable ObservedEntry next;
 
-        ObservedEntry(long term, long prevTerm, EntryBatch entries, int holder, @Nullable ObservedEntry next) {
+        ObservedEntry(long term, long prevTerm, EntryBatch entries, int firstServer, @Nullable ObservedEntry next) {
             this.term = term;
             this.prevTerm = prevTerm;
             this.entries = entries;
-            this.holder = holder;
+            this.firstServer = firstServer;
             this.next = next;
         }
 

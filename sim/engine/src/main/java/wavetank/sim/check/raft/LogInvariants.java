@@ -8,7 +8,7 @@ import wavetank.sim.check.Invariant;
 /** Checker that the logs and commits of a group's members agree (S2, S4, S5). */
 final class LogInvariants {
     /** Maximum length of an entry's description in a violation. */
-    private static final int MAX_TEXT = 160;
+    private static final int MAX_DESCRIPTION_LENGTH = 160;
 
     private final GroupViolationReporter reporter;
     private final LogHistory history = new LogHistory();
@@ -53,7 +53,7 @@ final class LogInvariants {
         } else if (!known.matches(view, index)) {
             reporter.report(
                     Invariant.S2,
-                    List.of(known.holder, view.self()),
+                    List.of(known.firstServer, view.self()),
                     "entry " + index + " of term " + known.term + " is " + describe(known.prevTerm, known.entries),
                     describe(LogHistory.prevTermOf(view, index), view.entriesAt(index)));
         }
@@ -61,7 +61,8 @@ final class LogInvariants {
 
     private static String describe(long prevTerm, EntryBatch entries) {
         String full = entries.toString();
-        String abbreviated = full.length() <= MAX_TEXT ? full : full.substring(0, MAX_TEXT) + "…";
+        String abbreviated =
+                full.length() <= MAX_DESCRIPTION_LENGTH ? full : full.substring(0, MAX_DESCRIPTION_LENGTH) + "…";
         return (prevTerm == LogHistory.UNKNOWN ? "" : "after term " + prevTerm + " ") + abbreviated;
     }
 
@@ -163,7 +164,7 @@ final class LogInvariants {
         if (before != null && before != slot.committed) {
             reporter.report(
                     Invariant.S5,
-                    List.of(before.holder, server),
+                    List.of(before.firstServer, server),
                     "entry " + index + " of term " + before.term + " is "
                             + describe(LogHistory.UNKNOWN, before.entries),
                     "term " + view.termAt(index) + ": " + describe(LogHistory.UNKNOWN, view.entriesAt(index)));

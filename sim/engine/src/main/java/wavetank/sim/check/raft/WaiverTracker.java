@@ -89,7 +89,7 @@ final class WaiverTracker {
 
     /** Returns the current severity of violating the invariant. No waiver applies in the {@code textbook} profile. */
     Severity severity(Invariant invariant) {
-        boolean waived = invariant.excuses().stream().anyMatch(this::applies);
+        boolean waived = invariant.waivers().stream().anyMatch(this::applies);
         return waived && !config.hasVersion(RaftProfile.TEXTBOOK) ? Severity.ANOMALY : Severity.VIOLATION;
     }
 

@@ -213,19 +213,19 @@ public final class GroupMember extends HostedNode implements RaftMember {
      * Passes due signals and committed entries to the state machine in order, then flushes pending proposals if the
      * disk is idle.
      */
-    void processPendingWork(RaftEffectHandler sink) {
+    void processPendingWork(RaftEffectHandler effects) {
         while (running) {
             SignalQueue pending = signals;
             if (pending != null && (applyCursor >= pending.firstCommitIndex() || !canApply())) {
-                dispatchSignal(nextSignal(pending), sink);
+                dispatchSignal(nextSignal(pending), effects);
             } else if (canApply()) {
-                applyNext(sink);
+                applyNext(effects);
             } else if (!recovered) {
                 recovered = true;
                 stateMachine.onRecovered(now());
             } else if (node().hasProposals() && diskReadyAt <= now()) {
-                sink.setMember(this);
-                node().flush(now(), sink);
+                effects.setMember(this);
+                node().flush(now(), effects);
             } else {
                 if (runtime.isObserved()) {
                     runtime.observer().afterStep(now(), group.name, this);
@@ -259,7 +259,7 @@ public final class GroupMember extends HostedNode implements RaftMember {
         return applyCursor < node().commit() && !node().isPaused();
     }
 
-    private void dispatchSignal(long signal, RaftEffectHandler sink) {
+    private void dispatchSignal(long signal, RaftEffectHandler effects) {
         long now = now();
         long value = SignalQueue.value(signal);
         switch (SignalQueue.kind(signal)) {
@@ -267,7 +267,7 @@ public final class GroupMember extends HostedNode implements RaftMember {
             case SignalQueue.BECAME_FOLLOWER -> notifyLeadership(now, false, value);
             case SignalQueue.CATCHUP_STARTED -> stateMachine.onCatchupChange(now, true);
             case SignalQueue.CATCHUP_ENDED -> stateMachine.onCatchupChange(now, false);
-            case SignalQueue.SNAPSHOT -> applySnapshot(now, value, sink);
+            case SignalQueue.SNAPSHOT -> applySnapshot(now, value, effects);
             case SignalQueue.CLOSED -> {
                 stateMachine.onClosed(now);
                 stop();
@@ -281,16 +281,16 @@ public final class GroupMember extends HostedNode implements RaftMember {
         stateMachine.onLeadershipChange(now, isLeader, term);
     }
 
-    private void applySnapshot(long now, long index, RaftEffectHandler sink) {
+    private void applySnapshot(long now, long index, RaftEffectHandler effects) {
         applyCursor = index;
         stateMachine.applySnapshot(now, node().snapshot());
         if (!stopped) {
-            sink.setMember(this);
-            node().applied(now, applyCursor, sink);
+            effects.setMember(this);
+            node().applied(now, applyCursor, effects);
         }
     }
 
-    private void applyNext(RaftEffectHandler sink) {
+    private void applyNext(RaftEffectHandler effects) {
 
         RaftNode node = node();
         long now = runtime.now();
@@ -304,8 +304,8 @@ public final class GroupMember extends HostedNode implements RaftMember {
         stateMachine.apply(now, index, entries);
         runtime.crashPoints().afterApply(server);
         if (!stopped) {
-            sink.setMember(this);
-            node.applied(now, index, sink);
+            effects.setMember(this);
+            node.applied(now, index, effects);
             group.shareLog(node.storage(), index);
         }
     }
@@ -328,12 +328,12 @@ public final class GroupMember extends HostedNode implements RaftMember {
      */
     private RaftNode prepareNode() {
         runtime.markDirty(this);
-        sink().setMember(this);
+        effects().setMember(this);
         return node();
     }
 
-    private RaftEffectHandler sink() {
-        return runtime.sink();
+    private RaftEffectHandler effects() {
+        return runtime.effects();
     }
 
     private long now() {
@@ -342,36 +342,36 @@ public final class GroupMember extends HostedNode implements RaftMember {
 
     @Override
     public boolean propose(long term, Operation operation) {
-        return !stopped && prepareNode().propose(now(), term, operation, sink());
+        return !stopped && prepareNode().propose(now(), term, operation, effects());
     }
 
     /** See {@link RaftNode#proposeBatch}. */
     public boolean proposeBatch(long term, EntryBatch entries) {
-        return !stopped && prepareNode().proposeBatch(now(), term, entries, sink());
+        return !stopped && prepareNode().proposeBatch(now(), term, entries, effects());
     }
 
     @Override
     public void forward(Operation operation) {
         if (!stopped) {
-            prepareNode().forward(now(), operation, sink());
+            prepareNode().forward(now(), operation, effects());
         }
     }
 
     @Override
     public void sendSnapshot(StateSnapshot state) {
         if (!stopped) {
-            prepareNode().sendSnapshot(now(), state, sink());
+            prepareNode().sendSnapshot(now(), state, effects());
         }
     }
 
     @Override
     public SnapshotResult snapshot(StateSnapshot state, boolean forced) {
-        return stopped ? SnapshotResult.CLOSED : prepareNode().snapshot(now(), state, forced, sink());
+        return stopped ? SnapshotResult.CLOSED : prepareNode().snapshot(now(), state, forced, effects());
     }
 
     @Override
     public boolean stepDown(int preferred, long online) {
-        return !stopped && prepareNode().stepDown(now(), preferred, online, sink());
+        return !stopped && prepareNode().stepDown(now(), preferred, online, effects());
     }
 
     @Override
@@ -399,27 +399,27 @@ public final class GroupMember extends HostedNode implements RaftMember {
 
     /** See {@link RaftNode#proposeAddPeer}. */
     public MembershipResult proposeAddPeer(int peer) {
-        return stopped ? MembershipResult.NOT_LEADER : prepareNode().proposeAddPeer(now(), peer, sink());
+        return stopped ? MembershipResult.NOT_LEADER : prepareNode().proposeAddPeer(now(), peer, effects());
     }
 
     @Override
     public MembershipResult proposeRemovePeer(int peer, long online) {
         RaftNode node = prepareNode();
         node.setOnline(online);
-        return node.proposeRemovePeer(now(), peer, sink());
+        return node.proposeRemovePeer(now(), peer, effects());
     }
 
     @Override
     public void updateKnownPeers(long peers) {
         if (!stopped) {
-            prepareNode().updateKnownPeers(now(), peers, sink());
+            prepareNode().updateKnownPeers(now(), peers, effects());
         }
     }
 
     @Override
     public void proposeKnownPeers(long peers) {
         if (!stopped) {
-            prepareNode().proposeKnownPeers(now(), peers, sink());
+            prepareNode().proposeKnownPeers(now(), peers, effects());
         }
     }
 
@@ -430,19 +430,19 @@ public final class GroupMember extends HostedNode implements RaftMember {
 
     @Override
     public void pauseApply() {
-        prepareNode().pauseApply(now(), sink());
+        prepareNode().pauseApply(now(), effects());
     }
 
     @Override
     public void resumeApply() {
         if (!stopped) {
-            prepareNode().resumeApply(now(), sink());
+            prepareNode().resumeApply(now(), effects());
         }
     }
 
     @Override
     public boolean drainAndReplaySnapshot() {
-        return !stopped && prepareNode().drainAndReplaySnapshot(now(), sink());
+        return !stopped && prepareNode().drainAndReplaySnapshot(now(), effects());
     }
 
     @Override

@@ -35,7 +35,7 @@ public final class MultiRaftRuntime implements EventLoop.Handler {
     private final MessagePool pool = new MessagePool();
     private final CrashPoints crashPoints = new CrashPoints();
     private final OverloadModel overload = new OverloadModel(this);
-    private final RaftEffectHandler sink;
+    private final RaftEffectHandler effects;
     private final LinkMatrix links;
     private final DiskLatencyModel disk;
     private final RandomSource random;
@@ -76,7 +76,7 @@ public final class MultiRaftRuntime implements EventLoop.Handler {
         this.random = random;
         this.links = links;
         this.disk = disk;
-        this.sink = new RaftEffectHandler(this, loop, pool, disk);
+        this.effects = new RaftEffectHandler(this, loop, pool, disk);
         this.quiescence = new QuiescenceManager(this, loop, links, pool);
         this.impairedSender = new ImpairedLinkSender(loop, pool, random);
         this.linkController = new LinkController(this, links, impairedSender);
@@ -115,8 +115,8 @@ public final class MultiRaftRuntime implements EventLoop.Handler {
         return linkController;
     }
 
-    RaftEffectHandler sink() {
-        return sink;
+    RaftEffectHandler effects() {
+        return effects;
     }
 
     public RaftObserver observer() {
@@ -290,8 +290,8 @@ public final class MultiRaftRuntime implements EventLoop.Handler {
         quiescence.unquiesce(group);
         group.setMember(server.index(), member);
         server.memberStarted();
-        sink.setMember(member);
-        member.node().start(now(), sink);
+        effects.setMember(member);
+        member.node().start(now(), effects);
         return member;
     }
 
@@ -381,9 +381,9 @@ public final class MultiRaftRuntime implements EventLoop.Handler {
         if (observed) {
             observer.onRaftMessage(now(), member.simGroup().name, m);
         }
-        sink.setMember(member);
+        effects.setMember(member);
         try {
-            member.node().step(now(), m, sink);
+            member.node().step(now(), m, effects);
             afterDelivery(member, m);
         } catch (CrashSignal crash) {
             crash.crashServer();
@@ -397,7 +397,7 @@ public final class MultiRaftRuntime implements EventLoop.Handler {
     private void afterDelivery(GroupMember member, InFlightMessage m) {
         pool.release(m);
         if (observed || !member.hasNoPendingWork()) {
-            member.processPendingWork(sink);
+            member.processPendingWork(effects);
             rescheduleTimer(member);
         } else if (member.node().isDueBefore(member.simGroup().wakeAt)) {
             scheduleTimerBy(member.simGroup(), member.node().deadline());
@@ -432,10 +432,10 @@ public final class MultiRaftRuntime implements EventLoop.Handler {
     }
 
     private void tick(GroupMember member) {
-        sink.setMember(member);
+        effects.setMember(member);
         try {
-            member.node().tick(now(), sink);
-            member.processPendingWork(sink);
+            member.node().tick(now(), effects);
+            member.processPendingWork(effects);
         } catch (CrashSignal crash) {
             crash.crashServer();
         }
@@ -486,7 +486,7 @@ public final class MultiRaftRuntime implements EventLoop.Handler {
 
     private void processPendingWork(GroupMember member) {
         try {
-            member.processPendingWork(sink);
+            member.processPendingWork(effects);
             rescheduleTimer(member);
         } catch (CrashSignal crash) {
             crash.crashServer();

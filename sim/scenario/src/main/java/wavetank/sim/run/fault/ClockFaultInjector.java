@@ -55,7 +55,7 @@ final class ClockFaultInjector {
         }
 
         void shiftBy(long micros) {
-            servers.forEach(server -> server.moveClock(micros));
+            servers.forEach(server -> server.skewClock(micros));
             offset += micros;
         }
 

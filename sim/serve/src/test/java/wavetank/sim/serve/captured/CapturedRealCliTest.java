@@ -239,7 +239,7 @@ final class CapturedRealCliTest {
 
     @Test
     void realCliOutputMatchesCaptures() throws Exception {
-        Optional<RealNatsCli> cli = RealNatsCli.find(home, "CapturedToolTest");
+        Optional<RealNatsCli> cli = RealNatsCli.find(home, "CapturedRealCliTest");
         Assumptions.assumeTrue(cli.isPresent(), "the nats CLI is not installed");
         Map<String, CommandCapture> captures = CommandCapture.all().stream()
                 .filter(capture -> capture.style() == CliStyle.MODERN)

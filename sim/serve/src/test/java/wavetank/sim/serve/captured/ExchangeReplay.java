@@ -85,13 +85,13 @@ final class ExchangeReplay {
 
     /** Collects the responses to one request. */
     private static final class ResponseCollector implements ResponseListener {
-        final List<String> texts = new ArrayList<>();
+        final List<String> bodies = new ArrayList<>();
         final List<Delivery> deliveries = new ArrayList<>();
         boolean sawNoResponders;
 
         @Override
         public void onResponse(Headers headers, Payload payload) {
-            texts.add(payload.text());
+            bodies.add(payload.text());
         }
 
         @Override
@@ -105,11 +105,11 @@ final class ExchangeReplay {
         }
 
         int count() {
-            return sawNoResponders ? 1 : texts.size() + deliveries.size();
+            return sawNoResponders ? 1 : bodies.size() + deliveries.size();
         }
     }
 
-    private record SentRequest(String path, JsonNode exchange, ResponseCollector capturedServersResponses) {}
+    private record SentRequest(String path, JsonNode exchange, ResponseCollector responsesOfCapturedServers) {}
 
     private final String folder;
     private final ClusterFixture fixture;
@@ -294,11 +294,11 @@ final class ExchangeReplay {
         client.close();
         exchanges++;
         if (expected.has("_harness_error")) {
-            differences.compareValue(capture + " answer", timeout ? "none" : "no responders", outcome(responses));
-        } else if (responses.texts.isEmpty()) {
+            differences.compareValue(capture + " response", timeout ? "none" : "no responders", outcome(responses));
+        } else if (responses.bodies.isEmpty()) {
             differences.recordMissing(capture + " (" + outcome(responses) + ")", expected);
         } else {
-            differences.compare(capture, expected, CapturedJson.parse(responses.texts.get(0)));
+            differences.compare(capture, expected, CapturedJson.parse(responses.bodies.get(0)));
         }
     }
 
@@ -319,12 +319,12 @@ final class ExchangeReplay {
         exchanges++;
         JsonNode expected = CaptureFiles.json(folder, capture);
         if (expected.has("_harness_error")) {
-            differences.compareValue(capture + " answer", "none", outcome(responses));
+            differences.compareValue(capture + " response", "none", outcome(responses));
             return;
         }
-        JsonNode data = responses.texts.isEmpty()
+        JsonNode data = responses.bodies.isEmpty()
                 ? CapturedJson.parse("null")
-                : CapturedJson.parse(responses.texts.get(0)).path("data");
+                : CapturedJson.parse(responses.bodies.get(0)).path("data");
         if (data.isObject()) {
             ((ObjectNode) data).remove("status_code"); // HTTP carries it in the status line
             differences.compare(capture, expected, data);
@@ -342,19 +342,19 @@ final class ExchangeReplay {
     private void compare(SentRequest sent) {
         exchanges++;
         JsonNode captured = sent.exchange.path("responses");
-        ResponseCollector collector = sent.capturedServersResponses;
+        ResponseCollector collector = sent.responsesOfCapturedServers;
         String path = sent.path + " " + sent.exchange.path("subject").asString();
         if (captured.isEmpty()) {
             differences.compareValue(
-                    path + " answer",
+                    path + " response",
                     "none",
-                    collector.texts.isEmpty() && !collector.sawNoResponders ? "none" : "a response");
+                    collector.bodies.isEmpty() && !collector.sawNoResponders ? "none" : "a response");
             return;
         }
         List<JsonNode> expected = new ArrayList<>();
         for (JsonNode response : captured) {
             if (isNoResponders(response)) {
-                differences.compareValue(path + " answer", "no responders", outcome(collector));
+                differences.compareValue(path + " response", "no responders", outcome(collector));
                 return;
             }
             if (response.path("_payload").isNull()) {
@@ -366,7 +366,7 @@ final class ExchangeReplay {
         differences.compare(
                 path,
                 CaptureFiles.array(expected),
-                capturedServersResponses(collector, sent.exchange, folder + "/" + sent.path));
+                responsesOfCapturedServers(collector, sent.exchange, folder + "/" + sent.path));
     }
 
     /** Returns the code and description of a status message. */
@@ -394,7 +394,7 @@ final class ExchangeReplay {
      * Returns the responses to compare. The CLI stops waiting once enough servers have responded to a ping, so later
      * responses were not captured.
      */
-    private static JsonNode capturedServersResponses(ResponseCollector responses, JsonNode exchange, String path) {
+    private static JsonNode responsesOfCapturedServers(ResponseCollector responses, JsonNode exchange, String path) {
         List<JsonNode> nodes = new ArrayList<>();
         List<String> captured = new ArrayList<>();
         exchange.path("responses")
@@ -404,7 +404,7 @@ final class ExchangeReplay {
         boolean ping = subject.equals("$SYS.REQ.SERVER.PING")
                 || (subject.startsWith("$SYS.REQ.SERVER.PING.")
                         && path.matches("01-docs-supercluster/0(52|56|71|73)-.*"));
-        for (String text : responses.texts) {
+        for (String text : responses.bodies) {
             JsonNode node = CapturedJson.parse(text);
             if (!ping || captured.contains(server(node))) {
                 nodes.add(node);

@@ -48,7 +48,7 @@ final class TerminalEmulator implements ServedRun.Interaction {
             long quiet = System.nanoTime() - lastActivity;
             if (stdout.available() > 0) {
                 output.write(stdout.readNBytes(stdout.available()));
-                scanned = answerCursorQueries(script, output.toString(StandardCharsets.UTF_8), scanned);
+                scanned = respondToCursorQueries(script, output.toString(StandardCharsets.UTF_8), scanned);
                 lastActivity = System.nanoTime();
             } else if (quiet > PAUSE_NANOS && isPromptingFor(output, keysSent) && isInRawMode(script)) {
                 type(script, session.keys().get(keysSent++));
@@ -75,7 +75,7 @@ final class TerminalEmulator implements ServedRun.Interaction {
      * Responds to cursor position queries; at the bottom right corner, the position is the terminal size. Returns the
      * offset at which to continue scanning.
      */
-    private int answerCursorQueries(Process script, String output, int from) throws IOException {
+    private int respondToCursorQueries(Process script, String output, int from) throws IOException {
         int next = from;
         for (int at = output.indexOf(CURSOR_POSITION_QUERY, next);
                 at >= 0;
