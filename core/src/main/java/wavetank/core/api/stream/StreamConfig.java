@@ -51,14 +51,14 @@ public record StreamConfig(
         boolean denyDelete,
         boolean denyPurge,
         boolean allowRollup,
+        ConsumerLimits consumerLimits,
         boolean allowMsgTtl,
         long subjectDeleteMarkerTtlNanos,
-        boolean allowAtomic,
         boolean allowMsgCounter,
+        boolean allowAtomic,
         boolean allowMsgSchedules,
-        boolean allowBatched,
         String persistMode,
-        ConsumerLimits consumerLimits,
+        boolean allowBatched,
         SortedMap<String, String> metadata) {
 
     public StreamConfig {

@@ -32,7 +32,7 @@ public final class GoJsonWriter {
 
     private final JsonGenerator generator;
 
-    private GoJsonWriter(JsonGenerator generator) {
+    GoJsonWriter(JsonGenerator generator) {
         this.generator = generator;
     }
 
@@ -58,7 +58,7 @@ public final class GoJsonWriter {
         return generator;
     }
 
-    private void writeObject(Consumer<GoJsonWriter> body) {
+    void writeObject(Consumer<GoJsonWriter> body) {
         generator.writeStartObject();
         body.accept(this);
         generator.writeEndObject();

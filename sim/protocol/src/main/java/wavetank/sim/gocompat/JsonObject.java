@@ -64,7 +64,7 @@ public final class JsonObject {
         /** Returns the value that {@link GoJsonMapper} binds: a long for an integer literal, otherwise a double. */
         @JsonValue
         Number value() {
-            if (literal.chars().allMatch(c -> c == '-' || Character.isDigit(c))) {
+            if (literal.indexOf('.') < 0 && literal.indexOf('e') < 0 && literal.indexOf('E') < 0) {
                 return toLong();
             }
             return toDouble();
@@ -153,7 +153,7 @@ public final class JsonObject {
         };
     }
 
-    private static JsonObject readObject(JsonParser parser) {
+    static JsonObject readObject(JsonParser parser) {
         Map<String, Object> fields = new LinkedHashMap<>();
         for (String name = parser.nextName(); name != null; name = parser.nextName()) {
             parser.nextToken();

@@ -22,7 +22,7 @@ public final class AdvisoryJson {
     public static Payload write(Advisory.Event event) {
         Advisory advisory = event.advisory();
         if (advisory instanceof Advisory.ServerShutdown shutdown) {
-            return Payload.of(GoJsonWriter.object(out -> MonitorJson.writeServer(out, shutdown.server())));
+            return Payload.of(GoJsonWriter.object(out -> ApiJson.writeFields(out, shutdown.server())));
         }
         return Payload.of(GoJsonWriter.object(out -> {
             out.string("type", advisory.type());
@@ -36,17 +36,17 @@ public final class AdvisoryJson {
         if (advisory instanceof Advisory.ApiAudit audit) {
             writeAudit(out, audit);
         } else if (advisory instanceof Advisory.ClientConnect connect) {
-            out.object("server", nested -> MonitorJson.writeServer(nested, connect.server()));
+            ApiJson.write(out, "server", connect.server());
             out.object("client", nested -> writeClient(nested, connect.client(), null));
         } else if (advisory instanceof Advisory.ClientDisconnect disconnect) {
-            out.object("server", nested -> MonitorJson.writeServer(nested, disconnect.server()));
+            ApiJson.write(out, "server", disconnect.server());
             out.object("client", nested -> writeClient(nested, disconnect.client(), disconnect.stop()));
             out.object("sent", nested -> writeDataStats(nested, disconnect.sent()));
             out.object("received", nested -> writeDataStats(nested, disconnect.received()));
             out.string("reason", disconnect.reason());
         } else if (advisory instanceof Advisory.AccountConnections connections) {
-            out.object("server", nested -> MonitorJson.writeServer(nested, connections.server()));
-            MonitorBinding.MAPPER.writeFields(out, connections.stat());
+            ApiJson.write(out, "server", connections.server());
+            ApiJson.writeFields(out, connections.stat());
         } else if (advisory instanceof Advisory.DomainLeaderElected elected) {
             out.string("leader", elected.leader());
             writeReplicas(out, elected.replicas());
@@ -105,7 +105,7 @@ public final class AdvisoryJson {
             out.stringUnlessEmpty("domain", action.domain());
         } else if (advisory instanceof Advisory.BackupStarted started) {
             writeAssetNames(out, "", started.stream(), "");
-            out.objectUnlessNull("state", started.state(), StreamJson::writeState);
+            ApiJson.write(out, "state", started.state());
             out.object("client", nested -> writeRequester(nested, started.client()));
             out.stringUnlessEmpty("domain", started.domain());
         } else if (advisory instanceof Advisory.BackupCompleted completed) {
@@ -175,7 +175,7 @@ public final class AdvisoryJson {
     }
 
     private static void writeReplicas(GoJsonWriter out, List<PeerInfo> replicas) {
-        out.objects("replicas", replicas, ClusterJson::writePeer);
+        out.objects("replicas", replicas, ApiJson::writeFields);
     }
 
     private static void writeServerFields(

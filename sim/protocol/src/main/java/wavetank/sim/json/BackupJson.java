@@ -26,7 +26,7 @@ public final class BackupJson {
     public static byte[] write(StreamMeta stream) {
         return GoJsonWriter.object(out -> {
             out.time(CREATED, stream.created());
-            StreamJson.writeConfig(out, stream.config());
+            ApiJson.writeFields(out, stream.config());
         });
     }
 
@@ -34,7 +34,7 @@ public final class BackupJson {
         return GoJsonWriter.object(out -> {
             out.time(CREATED, consumer.created());
             out.string("Name", consumer.name());
-            ConsumerJson.writeConfig(out, consumer.config());
+            ApiJson.writeFields(out, consumer.config());
         });
     }
 
@@ -45,7 +45,7 @@ public final class BackupJson {
      */
     public static StreamMeta readStreamMeta(byte[] file) {
         JsonObject in = JsonObject.parse(file);
-        return new StreamMeta(in.time(CREATED), StreamJson.readConfig(in));
+        return new StreamMeta(in.time(CREATED), ApiJson.read(in, StreamConfig.class));
     }
 
     /**
@@ -55,7 +55,7 @@ public final class BackupJson {
      */
     public static ConsumerMeta readConsumerMeta(byte[] file) {
         JsonObject in = JsonObject.parse(file);
-        ConsumerConfigBuilder config = ConsumerJson.readConfig(in).toBuilder();
+        ConsumerConfigBuilder config = ApiJson.read(in, ConsumerConfig.class).toBuilder();
         Instant pause = config.pauseUntil();
         config.pauseUntil(pause == null || ApiTime.isZero(pause) ? null : pause);
         return new ConsumerMeta(in.time(CREATED), in.string("Name"), config.build());

@@ -53,7 +53,7 @@ public record MessageTraceEvent(ServerInfo server, Headers headers, int size, in
     /** Returns the message body of this event. */
     public Payload toPayload() {
         return Payload.of(GoJsonWriter.object(out -> {
-            out.object("server", nested -> MonitorJson.writeServer(nested, server));
+            ApiJson.write(out, "server", server);
             out.object("request", this::writeRequest);
             out.numberUnlessZero("hops", hops);
             out.objects("events", steps, MessageTraceEvent::writeStep);

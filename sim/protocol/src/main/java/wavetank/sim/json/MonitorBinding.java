@@ -29,28 +29,22 @@ import wavetank.core.api.monitor.RaftGroups;
 import wavetank.core.api.monitor.RouteList;
 import wavetank.core.api.monitor.SublistStats;
 import wavetank.core.api.monitor.SubscriptionList;
-import wavetank.core.api.stream.StreamState;
 import wavetank.core.kernel.DurationStrings;
 import wavetank.sim.gocompat.GoDuration;
-import wavetank.sim.gocompat.GoJsonMapper;
 import wavetank.sim.gocompat.OmitEmpty;
 
 /**
- * Data binding for the requests and responses of the monitoring endpoints, except JSZ, STATSZ, VARZ and IDZ.
- *
- * <p>Each nested record is a Jackson mix-in, named after the Go struct in nats-server's {@code monitor.go}. It lists
- * only the components that deviate from the defaults of {@link GoJsonMapper}. Jackson matches them by name and ignores
- * their types.
+ * Mix-ins for the remaining monitoring endpoints, named after the Go structs in nats-server's {@code monitor.go}.
+ * {@link ApiJson} explains the notation.
  */
 @SuppressWarnings("UnusedVariable") // Jackson reads the annotations of the mix-in components reflectively
-public final class MonitorBinding {
+final class MonitorBinding {
     static final Map<Class<?>, Class<?>> MIX_INS = Map.ofEntries(
             entry(HealthStatus.class, HealthzStatus.class),
             entry(HealthStatus.Problem.class, HealthzError.class),
             entry(RaftGroups.class, RaftzStatus.class),
             entry(RaftGroups.Group.class, RaftzGroup.class),
             entry(RaftGroups.Peer.class, RaftzGroupPeer.class),
-            entry(StreamState.class, WalState.class),
             entry(ConnectionList.class, Connz.class),
             entry(ConnectionList.Entry.class, ConnInfo.class),
             entry(ConnectionList.Subscription.class, SubDetail.class),
@@ -74,9 +68,6 @@ public final class MonitorBinding {
             entry(MonitorOptions.Gatewayz.class, GatewayzOptions.class),
             entry(MonitorOptions.Subsz.class, SubszOptions.class),
             entry(MonitorOptions.Accstatz.class, AccountStatzOptions.class));
-
-    /** The mapper. It is created on first use, so runs that query none of these endpoints do not load it. */
-    public static final GoJsonMapper MAPPER = new GoJsonMapper(MIX_INS);
 
     private MonitorBinding() {}
 
@@ -103,14 +94,7 @@ public final class MonitorBinding {
             @JsonProperty("ipq_apply_len") int applies) {}
 
     private record RaftzGroupPeer(
-            @OmitEmpty @JsonProperty("last_replicated_index") long replicated,
-            @DurationString @JsonProperty("last_seen") long lastSeenNanos) {}
-
-    private record WalState(
-            @OmitEmpty int numSubjects,
-            @OmitEmpty Map<?, ?> subjects,
-            @OmitEmpty int numDeleted,
-            @OmitEmpty List<?> deleted) {}
+            @OmitEmpty @JsonProperty("last_replicated_index") long replicated, @DurationString long lastSeenNanos) {}
 
     private record IpqueueszStatus(@JsonAnyGetter Map<?, ?> queues) {}
 
@@ -125,9 +109,9 @@ public final class MonitorBinding {
             @OmitEmpty String kind,
             @OmitEmpty String type,
             @OmitEmpty String reason,
-            @DurationString @JsonProperty("rtt") long rttNanos,
-            @UptimeString @JsonProperty("uptime") long uptimeNanos,
-            @UptimeString @JsonProperty("idle") long idleNanos,
+            @DurationString long rttNanos,
+            @UptimeString long uptimeNanos,
+            @UptimeString long idleNanos,
             @OmitEmpty String name,
             @OmitEmpty String lang,
             @OmitEmpty String version,
@@ -146,9 +130,9 @@ public final class MonitorBinding {
     private record RouteInfo(
             @JsonProperty("did_solicit") boolean solicited,
             @JsonProperty("is_configured") boolean configured,
-            @DurationString @JsonProperty("rtt") long rttNanos,
-            @UptimeString @JsonProperty("uptime") long uptimeNanos,
-            @UptimeString @JsonProperty("idle") long idleNanos,
+            @DurationString long rttNanos,
+            @UptimeString long uptimeNanos,
+            @UptimeString long idleNanos,
             @JsonProperty("pending_size") int pending,
             @OmitEmpty @JsonProperty("subscriptions_list") List<?> subscriptionList,
             @OmitEmpty @JsonProperty("subscriptions_list_detail") List<?> details,

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import wavetank.core.api.monitor.AccountDetail;
 import wavetank.core.api.monitor.AccountReport;
 import wavetank.core.api.monitor.ConnectionList;
 import wavetank.core.api.monitor.GatewayList;
@@ -33,19 +34,14 @@ public final class MonitorDataJson {
         if (data instanceof ServerVariables variables) {
             VarzJson.write(out, variables);
         } else if (data instanceof MonitorData.JetStreamAccount account) {
-            MonitorJson.writeAccountDetail(out, account.detail());
-        } else if (data instanceof MonitorData.Identity identity) {
-            out.string("name", identity.name());
-            out.string("host", identity.host());
-            out.string("id", identity.id());
+            ApiJson.writeFields(out, account.detail());
         } else if (data instanceof RouteList list) {
             List<RouteList.Route> routes = list.routes();
-            MonitorBinding.MAPPER.writeFields(
-                    out, new Routez(list.serverId(), list.serverName(), list.now(), routes.size(), routes));
+            ApiJson.writeFields(out, new Routez(list.serverId(), list.serverName(), list.now(), routes.size(), routes));
         } else if (data instanceof MonitorData.LeafNodes leafs) {
-            MonitorBinding.MAPPER.writeFields(out, new Leafz(leafs.serverId(), leafs.now(), 0, List.of()));
+            ApiJson.writeFields(out, new Leafz(leafs.serverId(), leafs.now(), 0, List.of()));
         } else {
-            MonitorBinding.MAPPER.writeFields(out, data);
+            ApiJson.writeFields(out, data);
         }
     }
 
@@ -56,20 +52,18 @@ public final class MonitorDataJson {
      */
     public static MonitorData read(JsonObject in) {
         if (in.has("status")) {
-            return MonitorBinding.MAPPER.read(in, HealthStatus.class);
+            return ApiJson.read(in, HealthStatus.class);
         }
         if (in.has("account_name")) {
-            return MonitorBinding.MAPPER.read(in, AccountReport.Detail.class);
+            return ApiJson.read(in, AccountReport.Detail.class);
         }
         if (in.has("ha_assets")) {
-            return new MonitorData.JetStreamAccount(MonitorJson.readAccountDetail(in));
+            return new MonitorData.JetStreamAccount(ApiJson.read(in, AccountDetail.class));
         }
         if (in.has("server_id")) {
-            return in.has("version") ? VarzJson.read(in) : MonitorBinding.MAPPER.read(in, typeWithServerId(in));
+            return in.has("version") ? VarzJson.read(in) : ApiJson.read(in, typeWithServerId(in));
         }
-        return in.has("id")
-                ? new MonitorData.Identity(in.string("name"), in.string("host"), in.string("id"))
-                : readQueuesOrRaftGroups(in);
+        return in.has("id") ? ApiJson.read(in, MonitorData.Identity.class) : readQueuesOrRaftGroups(in);
     }
 
     private static Class<? extends MonitorData> typeWithServerId(JsonObject in) {
@@ -94,11 +88,10 @@ public final class MonitorDataJson {
     /** IPQUEUESZ and RAFTZ are both maps with arbitrary keys, so only their values distinguish them. */
     private static MonitorData readQueuesOrRaftGroups(JsonObject in) {
         if (in.fields().keySet().stream().anyMatch(key -> in.objectOrEmpty(key).has("pending"))) {
-            return new MonitorData.Queues(
-                    readMap(in, queue -> MonitorBinding.MAPPER.read(queue, MonitorData.Queue.class)));
+            return new MonitorData.Queues(readMap(in, queue -> ApiJson.read(queue, MonitorData.Queue.class)));
         }
-        return new RaftGroups(readMap(
-                in, account -> readMap(account, group -> MonitorBinding.MAPPER.read(group, RaftGroups.Group.class))));
+        return new RaftGroups(
+                readMap(in, account -> readMap(account, group -> ApiJson.read(group, RaftGroups.Group.class))));
     }
 
     private static <T> SortedMap<String, T> readMap(JsonObject in, Function<JsonObject, T> valueReader) {

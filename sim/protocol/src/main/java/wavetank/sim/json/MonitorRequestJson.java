@@ -43,7 +43,7 @@ final class MonitorRequestJson {
     }
 
     private static ApiRequest bind(byte[] body, GoType.Struct goType, Class<? extends MonitorOptions> type) {
-        return read(body, goType, in -> MonitorBinding.MAPPER.read(in, type));
+        return read(body, goType, in -> ApiJson.read(in, type));
     }
 
     private static ApiRequest read(byte[] body, GoType.Struct type, Function<JsonObject, MonitorOptions> options) {
@@ -56,14 +56,12 @@ final class MonitorRequestJson {
 
     static void write(GoJsonWriter out, ApiRequest.Monitor request) {
         MonitorOptions options = request.options();
-        if (options instanceof MonitorOptions.Varz || options instanceof MonitorOptions.Idz) {
-            RequestWriter.writeFilter(out, request.filter()); // No options, so the mapper need not be loaded.
-        } else if (options instanceof MonitorOptions.Raftz || options instanceof MonitorOptions.Ipqueuesz) {
-            RequestWriter.writeFilter(out, request.filter());
-            MonitorBinding.MAPPER.writeFields(out, options);
+        if (options instanceof MonitorOptions.Raftz || options instanceof MonitorOptions.Ipqueuesz) {
+            ApiJson.writeFields(out, request.filter());
+            ApiJson.writeFields(out, options);
         } else {
-            MonitorBinding.MAPPER.writeFields(out, options);
-            RequestWriter.writeFilter(out, request.filter());
+            ApiJson.writeFields(out, options);
+            ApiJson.writeFields(out, request.filter());
         }
     }
 }

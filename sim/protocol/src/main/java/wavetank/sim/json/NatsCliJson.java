@@ -75,14 +75,27 @@ public final class NatsCliJson {
         out.object("config", nested -> writeStreamConfig(nested, info.config()));
         out.time("created", info.created());
         out.object("state", nested -> writeState(nested, info.state()));
-        StreamJson.writeInfoTail(out, info);
+        out.stringUnlessEmpty("domain", info.domain());
+        ApiJson.write(out, "cluster", info.cluster());
+        ApiJson.write(out, "mirror", info.mirror());
+        out.objectsUnlessEmpty("sources", info.sources(), ApiJson::writeFields);
+        out.objectsUnlessEmpty("alternates", info.alternates(), ApiJson::writeFields);
+        out.time("ts", info.ts());
     }
 
     public static void writeState(GoJsonWriter out, StreamState state) {
-        StreamJson.writeStateStart(out, state);
-        StreamJson.writeDeleted(out, state);
-        StreamJson.writeSubjectCount(out, state);
-        StreamJson.writeStateEnd(out, state);
+        out.number("messages", state.messages());
+        out.number("bytes", state.bytes());
+        out.number("first_seq", state.firstSeq());
+        out.time("first_ts", state.firstTs());
+        out.number("last_seq", state.lastSeq());
+        out.time("last_ts", state.lastTs());
+        out.numberUnlessZero("num_deleted", state.numDeleted());
+        out.numbersUnlessEmpty("deleted", state.deleted());
+        out.numberUnlessZero("num_subjects", state.numSubjects());
+        out.numberMapUnlessEmpty("subjects", state.subjects());
+        ApiJson.write(out, "lost", state.lost());
+        out.number("consumer_count", state.consumerCount());
     }
 
     private static void writeConsumerInfo(GoJsonWriter out, ConsumerInfo info) {
@@ -90,7 +103,7 @@ public final class NatsCliJson {
         out.string("name", info.name());
         out.object("config", nested -> writeConsumerConfig(nested, info.config()));
         out.time("created", info.created());
-        ConsumerJson.writeInfoTail(out, info);
+        ConsumerInfoJson.writeTail(out, info);
     }
 
     public static void writeStreamConfig(GoJsonWriter out, StreamConfig c) {
@@ -109,13 +122,13 @@ public final class NatsCliJson {
         out.number("num_replicas", c.numReplicas());
         out.boolUnlessFalse("no_ack", c.noAck());
         out.numberUnlessZero("duplicate_window", c.duplicateWindowNanos());
-        out.objectUnlessNull("placement", c.placement(), StreamJson::writePlacement);
+        ApiJson.write(out, "placement", c.placement());
         out.objectUnlessNull("mirror", c.mirror(), NatsCliJson::writeSource);
         out.objectsUnlessEmpty("sources", c.sources(), NatsCliJson::writeSource);
         // The CLI's zero value for compression is "none", which it omits.
         out.stringUnlessEmpty("compression", c.compression().equals("none") ? "" : c.compression());
-        out.objectUnlessNull("subject_transform", c.subjectTransform(), StreamJson::writeTransform);
-        out.objectUnlessNull("republish", c.republish(), StreamJson::writeRepublish);
+        ApiJson.write(out, "subject_transform", c.subjectTransform());
+        ApiJson.write(out, "republish", c.republish());
         out.bool("sealed", c.sealed());
         out.bool("deny_delete", c.denyDelete());
         out.bool("deny_purge", c.denyPurge());
@@ -127,7 +140,7 @@ public final class NatsCliJson {
         out.stringMapUnlessEmpty("metadata", c.metadata());
         out.boolUnlessFalse("allow_msg_ttl", c.allowMsgTtl());
         out.numberUnlessZero("subject_delete_marker_ttl", c.subjectDeleteMarkerTtlNanos());
-        out.object("consumer_limits", nested -> StreamJson.writeLimits(nested, c.consumerLimits()));
+        ApiJson.write(out, "consumer_limits", c.consumerLimits());
         out.boolUnlessFalse("allow_atomic", c.allowAtomic());
         out.boolUnlessFalse("allow_msg_counter", c.allowMsgCounter());
         out.boolUnlessFalse("allow_msg_schedules", c.allowMsgSchedules());
@@ -136,9 +149,12 @@ public final class NatsCliJson {
     }
 
     static void writeSource(GoJsonWriter out, StreamSource source) {
-        StreamJson.writeSourceStart(out, source);
-        out.objectUnlessNull("external", source.external(), StreamJson::writeExternal);
-        out.objectsUnlessEmpty("subject_transforms", source.subjectTransforms(), StreamJson::writeTransform);
+        out.string("name", source.name());
+        out.numberUnlessZero("opt_start_seq", source.startSeq());
+        out.timeUnlessZero("opt_start_time", source.startTime());
+        out.stringUnlessEmpty("filter_subject", source.filterSubject());
+        ApiJson.write(out, "external", source.external());
+        out.objectsUnlessEmpty("subject_transforms", source.subjectTransforms(), ApiJson::writeFields);
     }
 
     /** Formats a message for {@code nats subscribe --dump}: the nats.go {@code Msg} struct on one line. */

@@ -35,10 +35,10 @@ final class NatsGoJson {
         out.boolUnlessFalse("deny_purge", c.denyPurge());
         out.boolUnlessFalse("allow_rollup_hdrs", c.allowRollup());
         out.string("compression", c.compression());
-        out.objectUnlessNull("republish", c.republish(), StreamJson::writeRepublish);
+        ApiJson.write(out, "republish", c.republish());
         out.bool("allow_direct", c.allowDirect());
         out.bool("mirror_direct", c.mirrorDirect());
-        out.object("consumer_limits", nested -> StreamJson.writeLimits(nested, c.consumerLimits()));
+        ApiJson.write(out, "consumer_limits", c.consumerLimits());
         out.stringMapUnlessEmpty("metadata", c.metadata());
         out.boolUnlessFalse("allow_msg_ttl", c.allowMsgTtl());
         out.numberUnlessZero("subject_delete_marker_ttl", c.subjectDeleteMarkerTtlNanos());

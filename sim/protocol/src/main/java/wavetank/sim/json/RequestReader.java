@@ -7,9 +7,9 @@ import wavetank.core.api.ApiRequest.Empty;
 import wavetank.core.api.ApiRequest.Malformed;
 import wavetank.core.api.ApiRequest.Unexpected;
 import wavetank.core.api.common.Payload;
-import wavetank.core.api.common.Placement;
 import wavetank.core.api.monitor.EventFilter;
 import wavetank.core.api.monitor.JszOptions;
+import wavetank.core.api.stream.StreamConfig;
 import wavetank.sim.gocompat.GoDecoder;
 import wavetank.sim.gocompat.GoScanner;
 import wavetank.sim.gocompat.GoType;
@@ -46,8 +46,8 @@ public final class RequestReader {
         return switch (group) {
             case "STREAM" -> readStreamRequest(verb, subVerb, bytes);
             case "CONSUMER" -> readConsumerRequest(verb, subVerb, bytes);
-            case "META" -> readOptional(bytes, RequestTypes.STEP_DOWN, RequestReader::readStepDown);
-            case "SERVER" -> readUnlessEmpty(bytes, RequestTypes.SERVER_REMOVE, RequestReader::readServerRemove);
+            case "META" -> readOptional(bytes, RequestTypes.STEP_DOWN, bind(ApiRequest.StepDown.class));
+            case "SERVER" -> readUnlessEmpty(bytes, RequestTypes.SERVER_REMOVE, bind(ApiRequest.ServerRemove.class));
             case "DIRECT" -> readLenient(bytes, RequestTypes.MESSAGE_GET, RequestReader::readMessageGet);
             case "ACCOUNT" -> verb.equals("STREAM") && subVerb.equals("MOVE") ? readMove(bytes) : new Empty();
             case "INFO" -> new Empty();
@@ -65,55 +65,42 @@ public final class RequestReader {
         return switch (verb) {
             case "CREATE" -> readStrict(body, RequestTypes.STREAM, RequestReader::readStreamCreate);
             case "UPDATE" -> readStrict(body, RequestTypes.STREAM, RequestReader::readStreamUpdate);
-            case "NAMES" -> readOptional(body, RequestTypes.STREAM_NAMES, RequestReader::readStreamPage);
-            case "LIST" -> readOptional(body, RequestTypes.STREAM_LIST, RequestReader::readStreamPage);
-            case "INFO" -> readOptional(body, RequestTypes.STREAM_INFO, RequestReader::readStreamDetails);
-            case "PURGE" -> readOptional(body, RequestTypes.PURGE, RequestReader::readPurge);
-            case "LEADER" -> readOptional(body, RequestTypes.STEP_DOWN, RequestReader::readStepDown);
-            case "PEER" ->
-                readUnlessEmpty(body, RequestTypes.PEER_REMOVE, in -> new ApiRequest.PeerRemove(in.string("peer")));
+            case "NAMES" -> readOptional(body, RequestTypes.STREAM_NAMES, bind(ApiRequest.StreamPage.class));
+            case "LIST" -> readOptional(body, RequestTypes.STREAM_LIST, bind(ApiRequest.StreamPage.class));
+            case "INFO" -> readOptional(body, RequestTypes.STREAM_INFO, bind(ApiRequest.StreamDetails.class));
+            case "PURGE" -> readOptional(body, RequestTypes.PURGE, bind(ApiRequest.StreamPurge.class));
+            case "LEADER" -> readOptional(body, RequestTypes.STEP_DOWN, bind(ApiRequest.StepDown.class));
+            case "PEER" -> readUnlessEmpty(body, RequestTypes.PEER_REMOVE, bind(ApiRequest.PeerRemove.class));
             case "MSG" -> readMessageRequest(subVerb, body);
-            case "SNAPSHOT" -> readUnlessEmpty(body, RequestTypes.BACKUP, RequestReader::readBackup);
-            case "RESTORE" ->
-                readUnlessEmpty(
-                        body,
-                        RequestTypes.RESTORE,
-                        in -> new ApiRequest.StreamRestore(StreamJson.readConfig(in.objectOrEmpty("config"))));
+            case "SNAPSHOT" -> readUnlessEmpty(body, RequestTypes.BACKUP, bind(ApiRequest.StreamBackup.class));
+            case "RESTORE" -> readUnlessEmpty(body, RequestTypes.RESTORE, bind(ApiRequest.StreamRestore.class));
             default -> expectNoBody(body);
         };
     }
 
     private static ApiRequest readMove(byte[] body) {
-        return readStrict(
-                body,
-                RequestTypes.MOVE,
-                in -> new ApiRequest.StreamMove(
-                        in.string("server"), in.string("cluster"), in.string("domain"), in.strings("tags")));
+        return readStrict(body, RequestTypes.MOVE, bind(ApiRequest.StreamMove.class));
     }
 
     private static ApiRequest readMessageRequest(String verb, byte[] body) {
         return verb.equals("DELETE")
-                ? readUnlessEmpty(body, RequestTypes.MESSAGE_DELETE, RequestReader::readMessageDelete)
+                ? readUnlessEmpty(body, RequestTypes.MESSAGE_DELETE, bind(ApiRequest.MessageDelete.class))
                 : readUnlessEmpty(body, RequestTypes.MESSAGE_GET, RequestReader::readMessageGet);
     }
 
     private static ApiRequest readConsumerRequest(String verb, String subVerb, byte[] body) {
         return switch (verb) {
-            case "CREATE" -> readStrict(body, RequestTypes.CONSUMER, RequestReader::readConsumerCreate);
+            case "CREATE" -> readStrict(body, RequestTypes.CONSUMER, bind(ApiRequest.ConsumerCreate.class));
             case "DURABLE" ->
                 subVerb.equals("CREATE")
-                        ? readStrict(body, RequestTypes.CONSUMER, RequestReader::readConsumerCreate)
+                        ? readStrict(body, RequestTypes.CONSUMER, bind(ApiRequest.ConsumerCreate.class))
                         : expectNoBody(body);
-            case "NAMES", "LIST" ->
-                readOptional(body, RequestTypes.CONSUMERS, in -> new ApiRequest.ConsumerPage(in.integer("offset")));
-            case "LEADER" -> readOptional(body, RequestTypes.STEP_DOWN, RequestReader::readStepDown);
+            case "NAMES", "LIST" -> readOptional(body, RequestTypes.CONSUMERS, bind(ApiRequest.ConsumerPage.class));
+            case "LEADER" -> readOptional(body, RequestTypes.STEP_DOWN, bind(ApiRequest.StepDown.class));
             case "MSG" -> readPullRequest(body);
             case "PAUSE" -> readOptional(body, RequestTypes.PAUSE, in -> new ApiRequest.Pause(in.time("pause_until")));
-            case "RESET" -> readLenient(body, RequestTypes.RESET, in -> new ApiRequest.Reset(in.number("seq")));
-            case "UNPIN" ->
-                toRequest(
-                        GoDecoder.decodeLenient(body, RequestTypes.UNPIN),
-                        in -> new ApiRequest.Unpin(in.string("group")));
+            case "RESET" -> readLenient(body, RequestTypes.RESET, bind(ApiRequest.Reset.class));
+            case "UNPIN" -> toRequest(GoDecoder.decodeLenient(body, RequestTypes.UNPIN), bind(ApiRequest.Unpin.class));
             default -> expectNoBody(body);
         };
     }
@@ -165,32 +152,11 @@ public final class RequestReader {
     }
 
     private static ApiRequest readStreamCreate(JsonObject in) {
-        return new ApiRequest.StreamCreate(StreamJson.readConfig(in), in.bool("pedantic"));
+        return new ApiRequest.StreamCreate(ApiJson.read(in, StreamConfig.class), in.bool("pedantic"));
     }
 
     private static ApiRequest readStreamUpdate(JsonObject in) {
-        return new ApiRequest.StreamUpdate(StreamJson.readConfig(in), in.bool("pedantic"));
-    }
-
-    private static ApiRequest readStreamPage(JsonObject in) {
-        return new ApiRequest.StreamPage(in.integer("offset"), in.string("subject"));
-    }
-
-    private static ApiRequest readStreamDetails(JsonObject in) {
-        return new ApiRequest.StreamDetails(
-                in.integer("offset"), in.bool("deleted_details"), in.string("subjects_filter"));
-    }
-
-    private static ApiRequest readPurge(JsonObject in) {
-        return new ApiRequest.StreamPurge(in.number("seq"), in.string("filter"), in.number("keep"));
-    }
-
-    private static ApiRequest readBackup(JsonObject in) {
-        return new ApiRequest.StreamBackup(
-                in.string("deliver_subject"),
-                in.bool("no_consumers"),
-                in.integer("chunk_size"),
-                in.integer("window_size"));
+        return new ApiRequest.StreamUpdate(ApiJson.read(in, StreamConfig.class), in.bool("pedantic"));
     }
 
     private static ApiRequest readMessageGet(JsonObject in) {
@@ -206,27 +172,6 @@ public final class RequestReader {
                         in.strings("multi_last"),
                         in.number("up_to_seq"),
                         in.timeOrNull("up_to_time")));
-    }
-
-    private static ApiRequest readMessageDelete(JsonObject in) {
-        return new ApiRequest.MessageDelete(in.number("seq"), in.bool("no_erase"));
-    }
-
-    private static ApiRequest readStepDown(JsonObject in) {
-        Placement placement = StreamJson.readPlacement(in.object("placement"));
-        return new ApiRequest.StepDown(placement == null ? Placement.NONE : placement);
-    }
-
-    private static ApiRequest readServerRemove(JsonObject in) {
-        return new ApiRequest.ServerRemove(in.string("peer"), in.string("peer_id"));
-    }
-
-    private static ApiRequest readConsumerCreate(JsonObject in) {
-        return new ApiRequest.ConsumerCreate(
-                in.string("stream_name"),
-                ConsumerJson.readConfig(in.objectOrEmpty("config")),
-                in.string("action"),
-                in.bool("pedantic"));
     }
 
     /**
@@ -270,33 +215,18 @@ public final class RequestReader {
                 body.length == 0
                         ? new ApiRequest.Jsz(JszOptions.NONE, EventFilter.ALL)
                         : readLenient(
-                                body, RequestTypes.JSZ, in -> new ApiRequest.Jsz(readJszOptions(in), readFilter(in)));
+                                body,
+                                RequestTypes.JSZ,
+                                in -> new ApiRequest.Jsz(ApiJson.read(in, JszOptions.class), readFilter(in)));
             default -> MonitorRequestJson.read(service, body);
         };
     }
 
     static EventFilter readFilter(JsonObject in) {
-        return new EventFilter(
-                in.string("server_name"),
-                in.string("cluster"),
-                in.string("host"),
-                in.bool("exact_match"),
-                in.strings("tags"),
-                in.string("domain"));
+        return ApiJson.read(in, EventFilter.class);
     }
 
-    private static JszOptions readJszOptions(JsonObject in) {
-        return new JszOptions(
-                in.string("account"),
-                in.bool("accounts"),
-                in.bool("streams"),
-                in.bool("consumer"),
-                in.bool("direct_consumer"),
-                in.bool("config"),
-                in.bool("leader_only"),
-                in.integer("offset"),
-                in.integer("limit"),
-                in.bool("raft"),
-                in.bool("stream_leader_only"));
+    private static Function<JsonObject, ApiRequest> bind(Class<? extends ApiRequest> type) {
+        return in -> ApiJson.read(in, type);
     }
 }

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import wavetank.core.api.AccountInfo;
 import wavetank.core.api.ApiResponse;
 import wavetank.core.api.common.ApiError;
 import wavetank.core.api.common.Headers;
@@ -12,6 +13,8 @@ import wavetank.core.api.common.Page;
 import wavetank.core.api.common.Payload;
 import wavetank.core.api.monitor.JetStreamInfo;
 import wavetank.core.api.monitor.MonitorData;
+import wavetank.core.api.monitor.ServerInfo;
+import wavetank.core.api.stream.StreamInfo;
 import wavetank.sim.gocompat.GoText;
 import wavetank.sim.gocompat.JsonException;
 import wavetank.sim.gocompat.JsonObject;
@@ -50,7 +53,7 @@ public final class ResponseReader {
         if (!body.text().contains("\"error\"")) {
             return null;
         }
-        return ClusterJson.readError(JsonObject.parse(body.toBytes()).object("error"));
+        return ApiJson.readOrNull(JsonObject.parse(body.toBytes()), "error", ApiError.class);
     }
 
     /**
@@ -59,7 +62,7 @@ public final class ResponseReader {
      * @throws JsonException if the body is not a JSON object
      */
     public static JetStreamInfo readJetStreamInfo(Payload body) {
-        return MonitorJson.readJetStream(JsonObject.parse(body.toBytes()));
+        return ApiJson.read(JsonObject.parse(body.toBytes()), JetStreamInfo.class);
     }
 
     /**
@@ -76,39 +79,27 @@ public final class ResponseReader {
         String type = fullType.startsWith(ResponseWriter.TYPE_PREFIX)
                 ? fullType.substring(ResponseWriter.TYPE_PREFIX.length())
                 : fullType;
-        ApiError error = ClusterJson.readError(in.object("error"));
+        ApiError error = ApiJson.readOrNull(in, "error", ApiError.class);
         if (error != null) {
             return new ApiResponse.Failed(type, error, readPageOrNull(in));
         }
         return switch (type) {
             case "stream_create_response", "stream_update_response", "stream_info_response" ->
-                new ApiResponse.Stream(type, StreamJson.readInfo(in), in.bool("did_create"), readPageOrNull(in));
+                new ApiResponse.Stream(
+                        type, ApiJson.read(in, StreamInfo.class), in.bool("did_create"), readPageOrNull(in));
             case "consumer_create_response", "consumer_info_response" ->
-                new ApiResponse.Consumer(type, ConsumerJson.readInfo(in));
+                new ApiResponse.Consumer(type, ConsumerInfoJson.read(in));
             case "consumer_reset_response" ->
-                new ApiResponse.ConsumerReset(ConsumerJson.readInfo(in), in.number("reset_seq"));
+                new ApiResponse.ConsumerReset(ConsumerInfoJson.read(in), in.number("reset_seq"));
             case "consumer_unpin_response" -> new ApiResponse.Unpinned();
-            case "stream_names_response" -> new ApiResponse.StreamNames(readPage(in), in.strings("streams"));
-            case "consumer_names_response" -> new ApiResponse.ConsumerNames(readPage(in), in.strings("consumers"));
-            case "stream_list_response" ->
-                new ApiResponse.StreamList(
-                        readPage(in),
-                        StreamJson.readInfos(in, "streams"),
-                        in.strings("missing"),
-                        in.stringMap("offline"));
-            case "consumer_list_response" ->
-                new ApiResponse.ConsumerList(
-                        readPage(in),
-                        ConsumerJson.readInfos(in, "consumers"),
-                        in.strings("missing"),
-                        in.stringMap("offline"));
-            case "account_info_response" -> new ApiResponse.Account(MonitorJson.readAccount(in));
-            case "stream_purge_response" -> new ApiResponse.Purged(in.number("purged"));
-            case "stream_snapshot_response" ->
-                new ApiResponse.Backup(
-                        StreamJson.readConfig(in.objectOrEmpty("config")),
-                        StreamJson.readState(in.objectOrEmpty("state")));
-            case "stream_restore_response" -> new ApiResponse.Restore(in.string("deliver_subject"));
+            case "stream_names_response" -> ApiJson.read(in, ApiResponse.StreamNames.class);
+            case "consumer_names_response" -> ApiJson.read(in, ApiResponse.ConsumerNames.class);
+            case "stream_list_response" -> ApiJson.read(in, ApiResponse.StreamList.class);
+            case "consumer_list_response" -> ApiJson.read(in, ApiResponse.ConsumerList.class);
+            case "account_info_response" -> new ApiResponse.Account(ApiJson.read(in, AccountInfo.class));
+            case "stream_purge_response" -> ApiJson.read(in, ApiResponse.Purged.class);
+            case "stream_snapshot_response" -> ApiJson.read(in, ApiResponse.Backup.class);
+            case "stream_restore_response" -> ApiJson.read(in, ApiResponse.Restore.class);
             case "stream_msg_get_response" -> readMessage(in.objectOrEmpty("message"));
             default -> readSuccess(in, type);
         };
@@ -122,19 +113,19 @@ public final class ResponseReader {
     }
 
     private static ApiResponse readSystemResponse(JsonObject in) {
-        var server = MonitorJson.readServer(in.objectOrEmpty("server"));
+        var server = ApiJson.read(in.objectOrEmpty("server"), ServerInfo.class);
         JsonObject statsz = in.object("statsz");
         JsonObject error = in.object("error");
         JsonObject data = in.object("data");
         if (statsz != null) {
-            return new ApiResponse.Statsz(server, StatszJson.read(statsz));
+            return new ApiResponse.Statsz(server, ServerBinding.readStatsz(statsz));
         }
         if (error != null) {
             return new ApiResponse.SystemError(
                     server, in.has("data"), error.integer("code"), error.string("description"));
         }
         if (data != null && data.has("server_id") && data.has("ha_assets")) {
-            return new ApiResponse.Jsz(server, MonitorJson.readJetStream(data));
+            return new ApiResponse.Jsz(server, ApiJson.read(data, JetStreamInfo.class));
         }
         return data == null
                 ? new ApiResponse.Monitor(server, new MonitorData.NoData())
@@ -142,7 +133,7 @@ public final class ResponseReader {
     }
 
     private static ApiResponse readPubAck(JsonObject in) {
-        ApiError error = ClusterJson.readError(in.object("error"));
+        ApiError error = ApiJson.readOrNull(in, "error", ApiError.class);
         if (error != null) {
             return new ApiResponse.PubFailed(in.string("stream"), error);
         }
@@ -156,12 +147,8 @@ public final class ResponseReader {
                 in.string("val"));
     }
 
-    private static Page readPage(JsonObject in) {
-        return new Page(in.integer("total"), in.integer("offset"), in.integer("limit"));
-    }
-
     private static @Nullable Page readPageOrNull(JsonObject in) {
-        return in.has("total") ? readPage(in) : null;
+        return in.has("total") ? ApiJson.read(in, Page.class) : null;
     }
 
     private static ApiResponse.StoredMessage readMessage(JsonObject in) {

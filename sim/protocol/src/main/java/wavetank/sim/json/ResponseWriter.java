@@ -3,7 +3,8 @@ package wavetank.sim.json;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
-import java.util.SortedMap;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import wavetank.core.api.ApiResponse;
 import wavetank.core.api.common.ApiTime;
@@ -22,7 +23,16 @@ public final class ResponseWriter {
     private static final String PAUSE = "consumer_pause_response";
 
     private static final String RESTORE = "stream_restore_response";
-    private static final String DELIVER_SUBJECT = "deliver_subject";
+
+    /** The {@code type} of each response whose other fields are exactly the components of its record. */
+    private static final Map<Class<?>, String> BOUND_TYPES = Map.of(
+            ApiResponse.StreamNames.class, "stream_names_response",
+            ApiResponse.StreamList.class, "stream_list_response",
+            ApiResponse.ConsumerNames.class, "consumer_names_response",
+            ApiResponse.ConsumerList.class, "consumer_list_response",
+            ApiResponse.Backup.class, "stream_snapshot_response",
+            ApiResponse.Restore.class, RESTORE,
+            ApiResponse.Unpinned.class, "consumer_unpin_response");
 
     private ResponseWriter() {}
 
@@ -38,18 +48,14 @@ public final class ResponseWriter {
     }
 
     private static void writeFields(GoJsonWriter out, ApiResponse response) {
-        if (response instanceof ApiResponse.Jsz jsz) {
-            out.object("server", nested -> MonitorJson.writeServer(nested, jsz.server()));
-            out.object("data", nested -> MonitorJson.writeJetStream(nested, jsz.data()));
-        } else if (response instanceof ApiResponse.Statsz statsz) {
-            out.object("server", nested -> MonitorJson.writeServer(nested, statsz.server()));
-            out.object("statsz", nested -> StatszJson.write(nested, statsz.stats()));
+        if (response instanceof ApiResponse.Jsz || response instanceof ApiResponse.Statsz) {
+            ApiJson.writeFields(out, response);
         } else if (response instanceof ApiResponse.Monitor monitor) {
             writeMonitor(out, monitor);
         } else if (response instanceof ApiResponse.SystemError error) {
             writeSystemError(out, error);
         } else if (response instanceof ApiResponse.PubFailed failed) {
-            out.object("error", nested -> ClusterJson.writeError(nested, failed.error()));
+            ApiJson.write(out, "error", failed.error());
             out.string("stream", failed.stream());
             out.number("seq", 0);
         } else if (!tryWriteFlowControl(out, response)) {
@@ -70,7 +76,7 @@ public final class ResponseWriter {
         } else if (response instanceof ApiResponse.FlowError error) {
             out.string("type", "err");
             out.number("seq", error.seq());
-            out.object("error", nested -> ClusterJson.writeError(nested, error.error()));
+            ApiJson.write(out, "error", error.error());
         } else {
             return false;
         }
@@ -88,14 +94,14 @@ public final class ResponseWriter {
             MonitorDataJson.write(out, identity);
             return;
         }
-        out.object("server", nested -> MonitorJson.writeServer(nested, monitor.server()));
+        ApiJson.write(out, "server", monitor.server());
         if (!(monitor.data() instanceof MonitorData.NoData)) {
             out.object("data", nested -> MonitorDataJson.write(nested, monitor.data()));
         }
     }
 
     private static void writeSystemError(GoJsonWriter out, ApiResponse.SystemError error) {
-        out.object("server", nested -> MonitorJson.writeServer(nested, error.server()));
+        ApiJson.write(out, "server", error.server());
         if (error.nullData()) {
             out.nullValue("data");
         }
@@ -113,13 +119,13 @@ public final class ResponseWriter {
             writeType(out, stream.type());
             Page page = stream.page();
             if (page != null) {
-                writePage(out, page);
+                ApiJson.writeFields(out, page);
             }
-            StreamJson.writeInfo(out, stream.info());
+            ApiJson.writeFields(out, stream.info());
             out.boolUnlessFalse("did_create", stream.didCreate());
         } else if (response instanceof ApiResponse.Consumer consumer) {
             writeType(out, consumer.type());
-            ConsumerJson.writeInfo(out, consumer.info());
+            ConsumerInfoJson.write(out, consumer.info());
         } else if (response instanceof ApiResponse.Success success) {
             writeType(out, success.type());
             out.bool("success", true);
@@ -130,13 +136,6 @@ public final class ResponseWriter {
             writeType(out, "stream_purge_response");
             out.bool("success", true);
             out.number("purged", purged.purged());
-        } else if (response instanceof ApiResponse.Backup backup) {
-            writeType(out, "stream_snapshot_response");
-            out.object("config", nested -> StreamJson.writeConfig(nested, backup.config()));
-            out.object("state", nested -> StreamJson.writeState(nested, backup.state()));
-        } else if (response instanceof ApiResponse.Restore restore) {
-            writeType(out, RESTORE);
-            out.string(DELIVER_SUBJECT, restore.deliverSubject());
         } else if (response instanceof ApiResponse.StoredMessage message) {
             writeType(out, "stream_msg_get_response");
             out.object("message", nested -> writeMessage(nested, message));
@@ -145,15 +144,14 @@ public final class ResponseWriter {
             writePause(out, pause);
         } else if (response instanceof ApiResponse.ConsumerReset reset) {
             writeType(out, "consumer_reset_response");
-            ConsumerJson.writeInfo(out, reset.info());
+            ConsumerInfoJson.write(out, reset.info());
             out.number("reset_seq", reset.seq());
-        } else if (response instanceof ApiResponse.Unpinned) {
-            writeType(out, "consumer_unpin_response");
         } else if (response instanceof ApiResponse.Account account) {
             writeType(out, "account_info_response");
-            MonitorJson.writeAccount(out, account.info());
+            ApiJson.writeFields(out, account.info());
         } else {
-            writeList(out, response);
+            writeType(out, Objects.requireNonNull(BOUND_TYPES.get(response.getClass())));
+            ApiJson.writeFields(out, response);
         }
     }
 
@@ -163,44 +161,10 @@ public final class ResponseWriter {
         out.numberUnlessZero("pause_remaining", pause.remainingNanos());
     }
 
-    private static void writeList(GoJsonWriter out, ApiResponse response) {
-        if (response instanceof ApiResponse.StreamNames names) {
-            writeType(out, "stream_names_response");
-            writePage(out, names.page());
-            if (names.page().total() == 0) {
-                out.nullValue("streams"); // A nil slice in Go. The other list responses write an empty array.
-            } else {
-                out.strings("streams", names.streams());
-            }
-        } else if (response instanceof ApiResponse.ConsumerNames names) {
-            writeType(out, "consumer_names_response");
-            writePage(out, names.page());
-            out.strings("consumers", names.consumers());
-        } else if (response instanceof ApiResponse.StreamList list) {
-            writeType(out, "stream_list_response");
-            writePage(out, list.page());
-            out.objects("streams", list.streams(), StreamJson::writeInfo);
-            writeUnavailableAssets(out, list.missing(), list.offline());
-        } else if (response instanceof ApiResponse.ConsumerList list) {
-            writeType(out, "consumer_list_response");
-            writePage(out, list.page());
-            out.objects("consumers", list.consumers(), ConsumerJson::writeInfo);
-            writeUnavailableAssets(out, list.missing(), list.offline());
-        } else {
-            throw new AssertionError(response);
-        }
-    }
-
-    private static void writeUnavailableAssets(
-            GoJsonWriter out, List<String> missing, SortedMap<String, String> offline) {
-        out.stringsUnlessEmpty("missing", missing);
-        out.stringMapUnlessEmpty("offline", offline);
-    }
-
     /** Writes an error response. As in captured responses, paging fields and lists are written next to the error. */
     private static void writeFailed(GoJsonWriter out, ApiResponse.Failed failed) {
         writeType(out, failed.type());
-        out.object("error", nested -> ClusterJson.writeError(nested, failed.error()));
+        ApiJson.write(out, "error", failed.error());
         Page reportedPage = failed.page();
         Page page = reportedPage == null ? Page.NONE : reportedPage;
         switch (failed.type()) {
@@ -208,9 +172,9 @@ public final class ResponseWriter {
             case "stream_list_response" -> writePaged(out, page, nested -> nested.strings("streams", List.of()));
             case "consumer_names_response", "consumer_list_response" ->
                 writePaged(out, page, nested -> nested.strings("consumers", List.of()));
-            case "stream_info_response" -> writePage(out, page);
+            case "stream_info_response" -> ApiJson.writeFields(out, page);
             case "stream_purge_response" -> out.number("purged", 0);
-            case RESTORE -> out.string(DELIVER_SUBJECT, "");
+            case RESTORE -> out.string("deliver_subject", "");
             case "consumer_reset_response" -> out.number("reset_seq", 0);
             case PAUSE -> writePause(out, new ApiResponse.ConsumerPause(ApiTime.ZERO, 0));
             default -> {
@@ -220,18 +184,12 @@ public final class ResponseWriter {
     }
 
     private static void writePaged(GoJsonWriter out, Page page, Consumer<GoJsonWriter> list) {
-        writePage(out, page);
+        ApiJson.writeFields(out, page);
         list.accept(out);
     }
 
     private static void writeType(GoJsonWriter out, String type) {
         out.string("type", TYPE_PREFIX + type);
-    }
-
-    private static void writePage(GoJsonWriter out, Page page) {
-        out.number("total", page.total());
-        out.number("offset", page.offset());
-        out.number("limit", page.limit());
     }
 
     static void writeMessage(GoJsonWriter out, ApiResponse.StoredMessage message) {

@@ -1,21 +1,26 @@
 package wavetank.sim.json;
 
-import org.jspecify.annotations.Nullable;
 import wavetank.core.api.monitor.DataStats;
 import wavetank.core.api.monitor.JetStreamConfig;
+import wavetank.core.api.monitor.JetStreamLimits;
+import wavetank.core.api.monitor.JetStreamUsage;
+import wavetank.core.api.monitor.MetaClusterInfo;
 import wavetank.core.api.monitor.ServerVariables;
 import wavetank.sim.gocompat.GoDuration;
 import wavetank.sim.gocompat.GoJsonWriter;
 import wavetank.sim.gocompat.JsonObject;
 
-/** JSON mapping of VARZ (NATS {@code Varz}). */
+/**
+ * Hand-written JSON mapping of VARZ (NATS {@code Varz}). Its field order interleaves several nested records, which data
+ * binding cannot express.
+ */
 final class VarzJson {
     private VarzJson() {}
 
     static void write(GoJsonWriter out, ServerVariables v) {
         writeIdentity(out, v);
-        out.object("cluster", nested -> writeCluster(nested, v.cluster()));
-        out.object("gateway", nested -> writeGateway(nested, v.gateway()));
+        ApiJson.write(out, "cluster", v.cluster());
+        ApiJson.write(out, "gateway", v.gateway());
         for (String unsupported : new String[] {"leaf", "mqtt", "websocket"}) {
             out.object(unsupported, nested -> {});
         }
@@ -34,7 +39,7 @@ final class VarzJson {
         out.time("config_load_time", v.configLoadTime());
         out.string("config_digest", v.configDigest());
         out.stringsUnlessEmpty("tags", v.tags());
-        out.object("feature_flags", MonitorJson::writeFeatureFlags);
+        out.object("feature_flags", ServerBinding::writeFeatureFlags);
         out.stringUnlessEmpty("system_account", v.systemAccount());
         out.object("slow_consumer_stats", VarzJson::writeZeroPerConnectionKind);
         out.object("stale_connection_stats", VarzJson::writeZeroPerConnectionKind);
@@ -70,40 +75,11 @@ final class VarzJson {
         out.number("max_pending", v.limits().maxPending());
     }
 
-    private static void writeCluster(GoJsonWriter out, ServerVariables.Cluster cluster) {
-        out.stringUnlessEmpty("name", cluster.name());
-        out.stringUnlessEmpty("addr", cluster.host());
-        out.numberUnlessZero("cluster_port", cluster.port());
-        decimalUnlessZero(out, "auth_timeout", cluster.authTimeout());
-        out.stringsUnlessEmpty("urls", cluster.urls());
-        decimalUnlessZero(out, "tls_timeout", cluster.tlsTimeout());
-        out.numberUnlessZero("pool_size", cluster.poolSize());
-    }
-
-    private static void decimalUnlessZero(GoJsonWriter out, String name, double value) {
-        if (value != 0) {
-            out.decimal(name, value);
-        }
-    }
-
-    private static void writeGateway(GoJsonWriter out, ServerVariables.Gateway gateway) {
-        out.stringUnlessEmpty("name", gateway.name());
-        out.stringUnlessEmpty("host", gateway.host());
-        out.numberUnlessZero("port", gateway.port());
-        decimalUnlessZero(out, "auth_timeout", gateway.authTimeout());
-        decimalUnlessZero(out, "tls_timeout", gateway.tlsTimeout());
-        out.objectsUnlessEmpty("gateways", gateway.gateways(), (nested, remote) -> {
-            nested.string("name", remote.name());
-            decimalUnlessZero(nested, "tls_timeout", remote.tlsTimeout());
-            nested.stringsUnlessEmpty("urls", remote.urls());
-        });
-    }
-
     private static void writeJetStream(GoJsonWriter out, ServerVariables v) {
-        out.objectUnlessNull("config", v.jetStreamConfig(), MonitorJson::writeConfig);
-        out.objectUnlessNull("stats", v.jetStreamStats(), MonitorJson::writeUsage);
-        out.objectUnlessNull("meta", v.meta(), ClusterJson::writeMeta);
-        out.objectUnlessNull("limits", v.jetStreamLimits(), MonitorJson::writeLimits);
+        ApiJson.write(out, "config", v.jetStreamConfig());
+        ApiJson.write(out, "stats", v.jetStreamStats());
+        ApiJson.write(out, "meta", v.meta());
+        ApiJson.write(out, "limits", v.jetStreamLimits());
     }
 
     private static void writeCounters(GoJsonWriter out, ServerVariables.Counters counters) {
@@ -137,9 +113,6 @@ final class VarzJson {
 
     static ServerVariables read(JsonObject in) {
         JsonObject jetStream = in.objectOrEmpty("jetstream");
-        JsonObject config = jetStream.object("config");
-        JsonObject stats = jetStream.object("stats");
-        JsonObject limits = jetStream.object("limits");
         return new ServerVariables(
                 in.string("server_id"),
                 in.string("server_name"),
@@ -154,12 +127,12 @@ final class VarzJson {
                 readLimits(in),
                 new ServerVariables.Http(
                         in.string("http_host"), in.integer("http_port"), in.numberMap("http_req_stats")),
-                readCluster(in.objectOrEmpty("cluster")),
-                readGateway(in.objectOrEmpty("gateway")),
-                readConfig(config),
-                stats == null ? null : MonitorJson.readUsage(stats),
-                ClusterJson.readMeta(jetStream.object("meta")),
-                limits == null ? null : MonitorJson.readLimits(limits),
+                ApiJson.read(in.objectOrEmpty("cluster"), ServerVariables.Cluster.class),
+                ApiJson.read(in.objectOrEmpty("gateway"), ServerVariables.Gateway.class),
+                ApiJson.readOrNull(jetStream, "config", JetStreamConfig.class),
+                ApiJson.readOrNull(jetStream, "stats", JetStreamUsage.class),
+                ApiJson.readOrNull(jetStream, "meta", MetaClusterInfo.class),
+                ApiJson.readOrNull(jetStream, "limits", JetStreamLimits.class),
                 in.time("start"),
                 in.time("now"),
                 GoDuration.parse(in.string("uptime")),
@@ -170,10 +143,6 @@ final class VarzJson {
                 in.string("config_digest"),
                 in.strings("tags"),
                 in.string("system_account"));
-    }
-
-    private static @Nullable JetStreamConfig readConfig(@Nullable JsonObject in) {
-        return in == null ? null : MonitorJson.readConfig(in);
     }
 
     private static ServerVariables.Limits readLimits(JsonObject in) {
@@ -187,30 +156,6 @@ final class VarzJson {
                 in.number("max_pending"),
                 in.decimal("tls_timeout"),
                 in.number("write_deadline"));
-    }
-
-    private static ServerVariables.Cluster readCluster(JsonObject in) {
-        return new ServerVariables.Cluster(
-                in.string("name"),
-                in.string("addr"),
-                in.integer("cluster_port"),
-                in.decimal("auth_timeout"),
-                in.strings("urls"),
-                in.decimal("tls_timeout"),
-                in.integer("pool_size"));
-    }
-
-    private static ServerVariables.Gateway readGateway(JsonObject in) {
-        return new ServerVariables.Gateway(
-                in.string("name"),
-                in.string("host"),
-                in.integer("port"),
-                in.decimal("auth_timeout"),
-                in.decimal("tls_timeout"),
-                in.objects("gateways").stream()
-                        .map(json -> new ServerVariables.RemoteGateway(
-                                json.string("name"), json.decimal("tls_timeout"), json.strings("urls")))
-                        .toList());
     }
 
     private static ServerVariables.Counters readCounters(JsonObject in) {

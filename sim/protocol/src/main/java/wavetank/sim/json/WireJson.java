@@ -87,7 +87,7 @@ public final class WireJson {
     /** Returns the response to {@code $SYS.REQ.USER.INFO}. */
     public static byte[] userInfo(ServerInfo server, String user, String account) {
         return GoJsonWriter.object(out -> {
-            out.object("server", nested -> MonitorJson.writeServer(nested, server));
+            ApiJson.write(out, "server", server);
             out.object("data", nested -> {
                 nested.string("user", user);
                 nested.string("account", account);

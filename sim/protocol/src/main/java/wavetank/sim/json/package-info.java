@@ -7,9 +7,8 @@
  *   <li>{@link wavetank.sim.json.NatsCliJson} for the {@code -j} output of the {@code nats} CLI.
  * </ul>
  *
- * <p>They delegate to one hand-written class per family of records, such as {@code StreamJson}, or to Jackson databind
- * through {@code MonitorBinding}; ADR 9 explains the split. The emulation of Go's {@code encoding/json} is in
- * {@code wavetank.sim.gocompat}.
+ * <p>They map most records with Jackson databind, through {@link wavetank.sim.json.ApiJson}. ADR 9 lists the
+ * hand-written exceptions. The emulation of Go's {@code encoding/json} is in {@code wavetank.sim.gocompat}.
  */
 @NullMarked
 package wavetank.sim.json;

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import wavetank.core.api.ApiResponse;
 import wavetank.core.api.common.Payload;
+import wavetank.core.api.stream.StreamInfo;
 import wavetank.sim.gocompat.GoJsonWriter;
 import wavetank.sim.gocompat.JsonObject;
 
@@ -54,7 +55,8 @@ class ExactBytesTest {
     void printsStreamsByteForByte(String name) {
         String printed = readFile(name);
         JsonObject in = JsonObject.parse(Payload.of(printed).toBytes());
-        assertThat(NatsCliJson.streamInfo(StreamJson.readInfo(in)) + "\n\n").isEqualTo(printed);
+        assertThat(NatsCliJson.streamInfo(ApiJson.read(in, StreamInfo.class)) + "\n\n")
+                .isEqualTo(printed);
     }
 
     @ParameterizedTest
@@ -62,7 +64,7 @@ class ExactBytesTest {
     void printsConsumersByteForByte(String name) {
         String printed = readFile(name);
         JsonObject in = JsonObject.parse(Payload.of(printed).toBytes());
-        assertThat(NatsCliJson.consumerInfo(ConsumerJson.readInfo(in)) + "\n").isEqualTo(printed);
+        assertThat(NatsCliJson.consumerInfo(ConsumerInfoJson.read(in)) + "\n").isEqualTo(printed);
     }
 
     @Test

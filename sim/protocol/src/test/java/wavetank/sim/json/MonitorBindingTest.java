@@ -24,7 +24,7 @@ final class MonitorBindingTest {
     /** Jackson silently ignores a mix-in component that matches nothing, for example after a rename. */
     @Test
     void everyMixInComponentExistsInItsRecord() {
-        MonitorBinding.MIX_INS.forEach((record, mixIn) ->
+        ApiJson.MIX_INS.forEach((record, mixIn) ->
                 assertThat(componentNames(record)).as(record.getName()).containsAll(componentNames(mixIn)));
     }
 
@@ -88,7 +88,18 @@ final class MonitorBindingTest {
         assertThatThrownBy(() -> readConnz("[{\"rtt\":\"soon\"}]"))
                 .isInstanceOf(JsonException.class)
                 .hasMessage("time: invalid duration \"soon\"");
-        assertThatThrownBy(() -> readConnz("[{\"port\":\"x\"}]")).isInstanceOf(JsonException.class);
+    }
+
+    @Test
+    void readsValuesOfTheWrongTypeAsZeroValues() {
+        ConnectionList list =
+                readConnz("[7,{\"port\":\"x\",\"cid\":\"1\",\"ip\":{},\"subscriptions_list\":[1,\"a\"]}]");
+        assertThat(list.entries()).singleElement().satisfies(entry -> {
+            assertThat(entry.port()).isZero();
+            assertThat(entry.cid()).isZero();
+            assertThat(entry.ip()).isEmpty();
+            assertThat(entry.subscriptionList()).containsExactly("a");
+        });
     }
 
     private static ConnectionList readConnz(String connections) {

@@ -61,7 +61,7 @@ class ResponseRoundTripTest {
             for (JsonNode captured : exchange.responses()) {
                 if (captured.has("ha_assets")) {
                     JetStreamInfo info = ResponseReader.readJetStreamInfo(Payload.of(captured.toString()));
-                    byte[] written = GoJsonWriter.object(out -> MonitorJson.writeJetStream(out, info));
+                    byte[] written = GoJsonWriter.object(out -> ApiJson.writeFields(out, info));
                     comparison.compare(exchange.file(), captured, RecordedExchanges.JSON.readTree(written));
                     bodies++;
                 }

@@ -6,12 +6,13 @@ import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
+import wavetank.core.api.monitor.JetStreamInfo;
 import wavetank.core.api.monitor.ServerInfo;
 import wavetank.core.api.monitor.StreamDetail;
 import wavetank.sim.gocompat.JsonException;
 import wavetank.sim.gocompat.JsonObject;
+import wavetank.sim.json.ApiJson;
 import wavetank.sim.json.MonitorDataJson;
-import wavetank.sim.json.MonitorJson;
 
 /** Reader for files of saved responses. A file holds concatenated JSON values (compact or indented) or a JSON array. */
 public final class CapturedResponseReader {
@@ -38,10 +39,11 @@ public final class CapturedResponseReader {
         JsonObject server = in.object("server");
         JsonObject data = in.object("data");
         if (server != null) {
-            return readMonitorResponse(MonitorJson.readServer(server), data == null ? new JsonObject(Map.of()) : data);
+            return readMonitorResponse(
+                    ApiJson.read(server, ServerInfo.class), data == null ? new JsonObject(Map.of()) : data);
         }
         if (in.has("config") && in.has("state")) {
-            StreamDetail detail = MonitorJson.readStreamDetail(in);
+            StreamDetail detail = ApiJson.read(in, StreamDetail.class);
             return new CapturedResponse.Stream(detail, unknownSettings(List.of(in)));
         }
         if (in.has("server_id")) {
@@ -57,7 +59,8 @@ public final class CapturedResponseReader {
         }
         List<JsonObject> streams = new ArrayList<>();
         data.objects("account_details").forEach(account -> streams.addAll(account.objects("stream_detail")));
-        return new CapturedResponse.JetStream(sender, MonitorJson.readJetStream(data), unknownSettings(streams));
+        return new CapturedResponse.JetStream(
+                sender, ApiJson.read(data, JetStreamInfo.class), unknownSettings(streams));
     }
 
     private static List<String> unknownSettings(List<JsonObject> streams) {

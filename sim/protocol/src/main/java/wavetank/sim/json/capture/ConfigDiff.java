@@ -7,8 +7,7 @@ import wavetank.core.api.consumer.ConsumerConfig;
 import wavetank.core.api.stream.StreamConfig;
 import wavetank.sim.gocompat.GoJsonWriter;
 import wavetank.sim.gocompat.JsonObject;
-import wavetank.sim.json.ConsumerJson;
-import wavetank.sim.json.StreamJson;
+import wavetank.sim.json.ApiJson;
 
 /** Field-by-field comparison of stream and consumer configurations in their JSON form. */
 public final class ConfigDiff {
@@ -20,19 +19,18 @@ public final class ConfigDiff {
      */
     public static List<String> differingSettings(ConsumerConfig config, ConsumerConfig other) {
         return differingSettings(
-                toJson(out -> ConsumerJson.writeConfig(out, config)),
-                toJson(out -> ConsumerJson.writeConfig(out, other)));
+                toJson(out -> ApiJson.writeFields(out, config)), toJson(out -> ApiJson.writeFields(out, other)));
     }
 
     /** Returns the JSON names of the stream settings that {@link StreamConfig} does not model. */
     static List<String> unknownStreamSettings(JsonObject config) {
-        StreamConfig known = StreamJson.readConfig(config);
-        return missingSettings(config, toJson(out -> StreamJson.writeConfig(out, known)));
+        StreamConfig known = ApiJson.read(config, StreamConfig.class);
+        return missingSettings(config, toJson(out -> ApiJson.writeFields(out, known)));
     }
 
     static List<String> unknownConsumerSettings(JsonObject config) {
-        ConsumerConfig known = ConsumerJson.readConfig(config);
-        return missingSettings(config, toJson(out -> ConsumerJson.writeConfig(out, known)));
+        ConsumerConfig known = ApiJson.read(config, ConsumerConfig.class);
+        return missingSettings(config, toJson(out -> ApiJson.writeFields(out, known)));
     }
 
     private static JsonObject toJson(Consumer<GoJsonWriter> body) {

@@ -7,8 +7,8 @@ import wavetank.core.api.stream.StreamState;
 import wavetank.sim.gocompat.GoJsonWriter;
 import wavetank.sim.gocompat.GoText;
 import wavetank.sim.gocompat.JsonObject;
+import wavetank.sim.json.ApiJson;
 import wavetank.sim.json.NatsCliJson;
-import wavetank.sim.json.StreamJson;
 
 /**
  * The {@code backup.json} that the {@code nats} CLI stores next to a stream archive and sends as the restore request.
@@ -22,7 +22,8 @@ public record BackupMetadata(StreamConfig config, StreamState state) {
     public static BackupMetadata read(byte[] file) {
         JsonObject in = JsonObject.parse(file);
         return new BackupMetadata(
-                StreamJson.readConfig(in.objectOrEmpty("config")), StreamJson.readState(in.objectOrEmpty("state")));
+                ApiJson.read(in.objectOrEmpty("config"), StreamConfig.class),
+                ApiJson.read(in.objectOrEmpty("state"), StreamState.class));
     }
 
     /** Returns a copy with a different stream configuration. */

@@ -8,8 +8,7 @@ import java.util.function.BiConsumer;
 import wavetank.core.api.monitor.ServerInfo;
 import wavetank.sim.gocompat.GoJsonWriter;
 import wavetank.sim.gocompat.GoText;
-import wavetank.sim.json.MonitorBinding;
-import wavetank.sim.json.MonitorJson;
+import wavetank.sim.json.ApiJson;
 
 /**
  * The JSON output of {@code nats server report} and {@code nats server check}. All results are indented by two spaces
@@ -83,8 +82,8 @@ public final class ReportJson {
     }
 
     private static void write(GoJsonWriter out, ServerConnection item) {
-        MonitorBinding.MAPPER.writeFields(out, item.connection());
-        out.object("server", nested -> MonitorJson.writeServer(nested, item.server()));
+        ApiJson.writeFields(out, item.connection());
+        ApiJson.write(out, "server", item.server());
     }
 
     /** Formats the output of {@code server report accounts}. */
@@ -106,7 +105,7 @@ public final class ReportJson {
         out.number("in_bytes", account.inBytes());
         out.number("out_bytes", account.outBytes());
         out.number("subscriptions", account.subscriptions());
-        out.objects("server", account.servers(), MonitorJson::writeServer);
+        out.objects("server", account.servers(), ApiJson::writeFields);
     }
 
     /** Formats the output of {@code server report downgrade}. */
