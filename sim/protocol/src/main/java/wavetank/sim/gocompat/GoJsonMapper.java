@@ -16,6 +16,7 @@ import tools.jackson.databind.annotation.JsonSerialize;
 import tools.jackson.databind.cfg.EnumFeature;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.util.NameTransformer;
+import tools.jackson.databind.util.TokenBuffer;
 
 /**
  * Jackson data binding for records, configured to behave like Go's {@code encoding/json}. Thread-safe.
@@ -53,8 +54,10 @@ public final class GoJsonMapper {
      * @throws JsonException if a time, duration or enumerated value is invalid
      */
     public <T> T read(JsonObject in, Class<T> type) {
+        TokenBuffer tokens = TokenBuffer.forGeneration();
+        JsonObject.writeValue(tokens, in);
         try {
-            return mapper.convertValue(in, type);
+            return mapper.readValue(tokens, type);
         } catch (JacksonException e) {
             throw new JsonException(JsonException.reason(e));
         }

@@ -1,6 +1,5 @@
 package wavetank.sim.gocompat;
 
-import com.fasterxml.jackson.annotation.JsonValue;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -11,6 +10,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
@@ -30,13 +30,7 @@ import wavetank.core.api.common.ApiTime;
 public final class JsonObject {
     /** JSON {@code null}. */
     public enum JsonNull {
-        NULL;
-
-        @JsonValue
-        @Nullable
-        Object value() {
-            return null;
-        }
+        NULL
     }
 
     /** A number, kept as its source literal. */
@@ -61,13 +55,13 @@ public final class JsonObject {
             }
         }
 
-        /** Returns the value that {@link GoJsonMapper} binds: a long for an integer literal, otherwise a double. */
-        @JsonValue
-        Number value() {
+        /** Writes a long for an integer literal, otherwise a double. */
+        private void writeTo(JsonGenerator generator) {
             if (literal.indexOf('.') < 0 && literal.indexOf('e') < 0 && literal.indexOf('E') < 0) {
-                return toLong();
+                generator.writeNumber(toLong());
+            } else {
+                generator.writeNumber(toDouble());
             }
-            return toDouble();
         }
 
         public double toDouble() {
@@ -170,8 +164,28 @@ public final class JsonObject {
         return elements;
     }
 
+    /** Replays a parsed value as tokens, for data binding. */
+    static void writeValue(JsonGenerator generator, Object value) {
+        if (value instanceof JsonObject object) {
+            generator.writeStartObject();
+            object.fields.forEach((name, field) -> writeValue(generator.writeName(name), field));
+            generator.writeEndObject();
+        } else if (value instanceof List<?> elements) {
+            generator.writeStartArray();
+            elements.forEach(element -> writeValue(generator, element));
+            generator.writeEndArray();
+        } else if (value instanceof JsonNumber number) {
+            number.writeTo(generator);
+        } else if (value instanceof String string) {
+            generator.writeString(string);
+        } else if (value instanceof Boolean bool) {
+            generator.writeBoolean(bool);
+        } else {
+            generator.writeNull();
+        }
+    }
+
     /** Returns the fields in document order. */
-    @JsonValue
     public Map<String, Object> fields() {
         return Collections.unmodifiableMap(fields);
     }
