@@ -11,7 +11,7 @@ streams:
     consumers: [{name: PULL, ack: explicit}]
 timeline:
   - at: 1s
-    api: {subject: $JS.API.STREAM.PEER.REMOVE.ORDERS, body: {peer: nobody}}
+    api: {subject: $JS.API.STREAM.PEER.REMOVE.ORDERS, body: {peer: absent}}
     expect: ['output of last command contains: 10040']
   - api:
       subject: $JS.API.CONSUMER.CREATE.ORDERS.PASSING

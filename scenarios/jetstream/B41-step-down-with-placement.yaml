@@ -9,7 +9,7 @@ timeline:
   - {after: 2s, run: nats server cluster step-down --host n2-c1 --force}
   - {when: meta leader is n2-c1, within: 20s}
   - {after: 2s, run: nats server cluster step-down --cluster C9 --force, expect: [command fails]}
-  - {run: nats server cluster step-down --host nobody --force, expect: [command fails]}
+  - {run: nats server cluster step-down --host absent --force, expect: [command fails]}
   - {run: nats server cluster step-down --host n2-c1 --force, expect: [command fails]}
   - {run: nats server cluster step-down --tags ssd --force}
   - {when: meta leader is w1, within: 20s}

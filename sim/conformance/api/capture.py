@@ -2,7 +2,7 @@
 """Sends the requests in a TSV file to real servers and records their responses in the same file.
 
     capture.py sim/testdata/run/captured/reads.tsv               # three servers
-    capture.py alone sim/testdata/run/captured/standalone.tsv    # one standalone server
+    capture.py standalone sim/testdata/run/captured/standalone.tsv    # one standalone server
 
 Each line has four tab-separated fields: subject, headers ("A: b|C: d"), body and response. The response is overwritten.
 A line "wait<tab>ms" waits. A subject of the form "subject@id.flow.gap.sequence.operation" sends a message of a fast
@@ -146,5 +146,5 @@ async def capture(files, size):
 if __name__ == "__main__":
     if len(sys.argv) < 2:
         raise SystemExit(__doc__)
-    standalone = sys.argv[1] == "alone"
+    standalone = sys.argv[1] == "standalone"
     asyncio.run(capture(sys.argv[2 if standalone else 1 :], 1 if standalone else 3))

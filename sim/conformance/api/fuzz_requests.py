@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Sends the same random requests to real and simulated servers, and prints the responses that differ.
 
-    fuzz_requests.py 1..20 150                  # 150 requests per seed to three servers; append "alone" for one server
+    fuzz_requests.py 1..20 150                  # 150 requests per seed to three servers; append "standalone" for one server
     fuzz_requests.py --lines 7 150 > FILE.tsv   # the requests of one seed, in the format of capture.py
 
 Values that depend on timing are masked. A seed ends when one cluster has a stream or consumer that the other lacks.
@@ -25,7 +25,7 @@ from capture import start_servers
 
 ROOT = Path(__file__).parents[3]
 REAL, SIMULATED = 21001, 23001
-SIZE = 1 if "alone" in sys.argv else 3
+SIZE = 1 if "standalone" in sys.argv else 3
 STREAMS, CONSUMERS = ["S1", "S2", "S3", "S4"], ["C1", "C2", "C3"]
 SUBJECTS = ["a", "a.b", "a.*", "a.>", "b", "b.c", "b.*", "c", "c.>", "*.x", "d.1", "d.2", "d.*"]
 UNUSUAL_SUBJECTS = [">", "a..b", "", "x y", "$JS.x", "_INBOX.a", "e.{{partition(3,1)}}"]

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Applies a random sequence of valid operations to a stream and its consumers on real and simulated servers.
 
-    fuzz_sequences.py 1..20    # one sequence per seed on three servers; append "alone" for one server
+    fuzz_sequences.py 1..20    # one sequence per seed on three servers; append "standalone" for one server
 
 Whereas fuzz_requests.py tests request validation, this script compares the state after many changes. A sequence ends at
 its first difference and prints the requests that led to it. The requirements are those of fuzz_requests.py.

@@ -44,18 +44,18 @@ final class QuorumLossImpact {
      */
     private String describeResponse(String endpoint, String leaderless, String offline) {
         if (responsive.isEmpty()) {
-            return endpoint + " is answered " + describeWithoutReplicas(offline);
+            return endpoint + " gets a response " + describeWithoutReplicas(offline);
         }
         String leader = names(server -> isLeader(server));
         if (!leader.isEmpty()) {
-            return endpoint + " is answered by " + leader + " as leader until it steps down, " + stepDownRange()
+            return endpoint + " gets a response from " + leader + " as leader until it steps down, " + stepDownRange()
                     + " after losing contact, and then " + leaderless;
         }
         String leaderlessServers = names(this::reportsLeaderless);
         return leaderlessServers.isEmpty()
                 ? endpoint + " times out until " + names(server -> true)
-                        + " detects the loss of the leader (at most 10 s), and is then answered " + leaderless
-                : endpoint + " is answered by " + leaderlessServers + ", " + leaderless;
+                        + " detects the loss of the leader (at most 10 s), and then gets a response " + leaderless
+                : endpoint + " gets a response from " + leaderlessServers + ", " + leaderless;
     }
 
     private String names(Predicate<SimServer> filter) {

@@ -106,16 +106,16 @@ class ExplainerTest {
     void oldLeaderStillRespondsAfterQuorumLoss() {
         execute("kill n2 n3");
         assertThat(clientImpact("ORDERS"))
-                .endsWith("STREAM.INFO is answered by n1 as leader until it steps down, 10s to 20s after losing"
+                .endsWith("STREAM.INFO gets a response from n1 as leader until it steps down, 10s to 20s after losing"
                         + " contact, and then without a leader field");
         assertThat(clientImpact("ORDERS > NEW"))
-                .contains("CONSUMER.INFO is answered by n1 as leader")
+                .contains("CONSUMER.INFO gets a response from n1 as leader")
                 .endsWith("with error 10008");
         assertThat(apiResponse("STREAM.INFO.ORDERS")).contains("\"leader\":\"n1\"");
         assertThat(apiResponse("CONSUMER.INFO.ORDERS.NEW")).contains("\"leader\":\"n1\"");
         execute("advance 21s");
-        assertThat(clientImpact("ORDERS")).endsWith("STREAM.INFO is answered by n1, without a leader field");
-        assertThat(clientImpact("ORDERS > NEW")).endsWith("CONSUMER.INFO is answered by n1, with error 10008");
+        assertThat(clientImpact("ORDERS")).endsWith("STREAM.INFO gets a response from n1, without a leader field");
+        assertThat(clientImpact("ORDERS > NEW")).endsWith("CONSUMER.INFO gets a response from n1, with error 10008");
         assertThat(apiResponse("STREAM.INFO.ORDERS")).contains("\"cluster\"").doesNotContain("\"leader\"");
         assertThat(apiResponse("CONSUMER.INFO.ORDERS.NEW")).contains("10008");
     }
@@ -124,11 +124,11 @@ class ExplainerTest {
     void survivingFollowerRespondsAfterLeaderlessTimeout() {
         execute("kill n1 n2");
         assertThat(clientImpact("ORDERS"))
-                .endsWith("STREAM.INFO times out until n3 detects the loss of the leader (at most 10 s), and is"
-                        + " then answered without a leader field");
+                .endsWith("STREAM.INFO times out until n3 detects the loss of the leader (at most 10 s), and"
+                        + " then gets a response without a leader field");
         assertThat(apiResponse("STREAM.INFO.ORDERS")).contains("no response");
         execute("advance 5s");
-        assertThat(clientImpact("ORDERS")).endsWith("STREAM.INFO is answered by n3, without a leader field");
+        assertThat(clientImpact("ORDERS")).endsWith("STREAM.INFO gets a response from n3, without a leader field");
         assertThat(apiResponse("STREAM.INFO.ORDERS")).contains("\"cluster\"").doesNotContain("\"leader\"");
     }
 
@@ -137,13 +137,14 @@ class ExplainerTest {
         execute("kill n2");
         assertThat(clientImpact("SCRATCH"))
                 .endsWith(
-                        "STREAM.INFO is answered by the meta leader with error 10118 once it considers all replicas offline");
+                        "STREAM.INFO gets a response from the meta leader with error 10118 once it considers all replicas offline");
         assertThat(apiResponse("STREAM.INFO.SCRATCH")).contains("no response");
         execute("advance 4m");
-        assertThat(clientImpact("SCRATCH")).endsWith("STREAM.INFO is answered by the meta leader with error 10118");
+        assertThat(clientImpact("SCRATCH"))
+                .endsWith("STREAM.INFO gets a response from the meta leader with error 10118");
         assertThat(apiResponse("STREAM.INFO.SCRATCH")).contains("10118");
         execute("kill n3 n4", "advance 30s");
-        assertThat(clientImpact("SCRATCH")).contains("STREAM.INFO is answered with error 10008");
+        assertThat(clientImpact("SCRATCH")).contains("STREAM.INFO gets a response with error 10008");
         assertThat(apiResponse("STREAM.INFO.SCRATCH")).contains("10008");
     }
 

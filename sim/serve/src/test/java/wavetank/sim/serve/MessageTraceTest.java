@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Replays message traces recorded from real servers ({@link WireTranscriptRecorder}, with the servers of
- * {@code sim/conformance/tool/capture}). The order of the trace events, and of the recipients within an event, varies
+ * {@code sim/conformance/natscli/capture}). The order of the trace events, and of the recipients within an event, varies
  * on real servers and is ignored.
  */
 final class MessageTraceTest {

@@ -62,7 +62,7 @@ final class ProtocolHarness implements NetworkFrontend {
 
     /**
      * Creates a harness whose servers have the tags az:1 to az:3 in rotation, like those of
-     * {@code sim/conformance/tool/capture}.
+     * {@code sim/conformance/natscli/capture}.
      */
     static ProtocolHarness withZoneTags(String topology, long seed) {
         List<Topology.Cluster> clusters = new ArrayList<>();

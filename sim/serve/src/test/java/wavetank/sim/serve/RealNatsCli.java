@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The real {@code nats} CLI, located through {@code WAVETANK_NATS_TOOL} or the PATH. */
+/** The real {@code nats} CLI, located through {@code WAVETANK_NATS_CLI} or the PATH. */
 public record RealNatsCli(Path program, Path home) {
     /** A command's exit status and its combined stdout and stderr. */
     public record Result(int exit, String text) {}
@@ -27,7 +27,7 @@ public record RealNatsCli(Path program, Path home) {
     }
 
     private static Optional<Path> find() {
-        String configured = System.getenv("WAVETANK_NATS_TOOL");
+        String configured = System.getenv("WAVETANK_NATS_CLI");
         if (configured != null) {
             return Optional.of(Path.of(configured));
         }

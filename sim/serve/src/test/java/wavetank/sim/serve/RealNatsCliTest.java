@@ -19,7 +19,7 @@ import wavetank.sim.serve.RealNatsCli.Result;
 
 /**
  * Tests the real {@code nats} CLI against a served cluster. The tests are skipped unless it is on the PATH or
- * {@code WAVETANK_NATS_TOOL} points to it; {@code .ci/run} installs it.
+ * {@code WAVETANK_NATS_CLI} points to it; {@code .ci/run} installs it.
  */
 final class RealNatsCliTest {
     private static final long TIMEOUT_SECONDS = 30;

@@ -143,7 +143,7 @@ public final class SubjectRouter {
         return new Inbox(server, accounts.indexOf(account), clients.nextId(), subject);
     }
 
-    /** Returns whether the inbox's client is still connected, as far as server {@code from} can tell. */
+    /** Returns whether the inbox's client is still connected, as known to server {@code from}. */
     public boolean isConnected(int from, Inbox to) {
         return clients.find(to.client()) != null && servers.isReachable(from, to.server());
     }

@@ -13,7 +13,7 @@ import wavetank.sim.run.ClusterFixture;
 
 /**
  * Tests the state that survives killing and restarting all servers, as observed on three real servers
- * ({@code sim/conformance/tool/commands/restarts.txt}).
+ * ({@code sim/conformance/natscli/commands/restarts.txt}).
  */
 final class RestartedClusterTest {
     private final ClusterFixture fixture = ClusterFixture.start(

@@ -39,7 +39,7 @@ import wavetank.sim.serve.ServedRun;
 
 /**
  * Replays the captured sessions with the real {@code nats} CLI against simulated servers, and compares its output
- * except for what {@link OutputMasks} hides. {@code exchanges/tool.txt} lists other known differences with reasons. The
+ * except for what {@link OutputMasks} hides. {@code exchanges/real-cli.txt} lists other known differences with reasons. The
  * test is skipped if the CLI is not installed; {@code .ci/run} installs it.
  */
 @Tag("campaign")
@@ -54,7 +54,7 @@ final class CapturedRealCliTest {
     /** Matches a message dump, which is compared as text rather than as JSON. */
     private static final Pattern DUMP = Pattern.compile("\\{\"Subject\"");
 
-    /** Maps each plan in {@code sim/conformance/tool} to the folder of its captures. */
+    /** Maps each plan in {@code sim/conformance/natscli} to the folder of its captures. */
     private static final Map<String, String> PLANS = Map.of(
             "servers", "15-servers-and-accounts",
             "streams", "16-streams-and-consumers",
@@ -244,7 +244,7 @@ final class CapturedRealCliTest {
         Map<String, CommandCapture> captures = CommandCapture.all().stream()
                 .filter(capture -> capture.style() == CliStyle.MODERN)
                 .collect(Collectors.toMap(CommandCapture::name, capture -> capture, (one, other) -> one, TreeMap::new));
-        List<Pattern> known = RunResources.resource("exchanges/tool.txt")
+        List<Pattern> known = RunResources.resource("exchanges/real-cli.txt")
                 .lines()
                 .filter(line -> !line.isBlank() && !line.startsWith("#"))
                 .map(Pattern::compile)

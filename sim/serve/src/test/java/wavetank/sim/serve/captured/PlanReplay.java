@@ -23,7 +23,7 @@ import wavetank.sim.serve.RealNatsCli;
 import wavetank.sim.serve.ServedRun;
 
 /**
- * Replays a capture plan from {@code sim/conformance/tool} with the real CLI against simulated servers. The README in
+ * Replays a capture plan from {@code sim/conformance/natscli} with the real CLI against simulated servers. The README in
  * that directory describes the format.
  */
 final class PlanReplay {
@@ -104,7 +104,7 @@ final class PlanReplay {
 
     private static List<String> lines(String plan) {
         try {
-            return Files.readAllLines(Path.of("sim", "conformance", "tool", plan + ".plan")).stream()
+            return Files.readAllLines(Path.of("sim", "conformance", "natscli", plan + ".plan")).stream()
                     .filter(line -> !line.isBlank() && !line.startsWith("#"))
                     .toList();
         } catch (IOException e) {
