@@ -88,6 +88,7 @@ final class QuorumLossImpact {
             return "with error 10008 by servers that have no meta leader, and times out otherwise";
         }
         boolean allOffline = context.peers(group).stream().allMatch(peer -> meta.considersOffline(peer.index()));
-        return "by the meta leader with error " + error + (allOffline ? "" : " once it considers all replicas offline");
+        return "from the meta leader with error " + error
+                + (allOffline ? "" : " once it considers all replicas offline");
     }
 }
