@@ -120,7 +120,7 @@ public final class ShellSession {
                 .put("seed [N]", "Prints the seed, or replays the history with seed N.")
                 .put("history", "Lists the executed lines.")
                 .put("save FILE", "Saves the session as a scenario file.")
-                .put("help [VERB]", "Shows this list, or the help for one command.")
+                .put("help [COMMAND]", "Shows this list, or the help for one command.")
                 .put("quit", "Exits the shell.")
                 .buildOrThrow();
     }

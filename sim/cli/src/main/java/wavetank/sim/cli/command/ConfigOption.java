@@ -21,8 +21,8 @@ final class ConfigOption {
             names = "--config",
             paramLabel = "CONF",
             description =
-                    "Take the servers from nats-server configuration files. Repeat for each server. To share a file,"
-                            + " write 'SERVER_NAME=n1 nats.conf' or 'nats.conf --name n1'.")
+                    "Define a server from a nats-server configuration file. Repeat for each server. To use one file for"
+                            + " several servers, name each one: --config 'nats.conf --name n1'.")
     private List<String> files = new ArrayList<>();
 
     boolean isPresent() {

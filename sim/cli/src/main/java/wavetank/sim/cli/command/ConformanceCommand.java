@@ -29,11 +29,11 @@ import wavetank.sim.scenario.text.SpellingSuggester;
                     + " its median is within 10%% and its 95th percentile within 25%% of the reference. The exit"
                     + " status is 1 if any measurement fails.",
             "",
-            "A name such as a-T3 consists of the letter of the experiment and the topology: T3 has three servers,"
-                    + " T5 has five.",
+            "The first column of the output lists the names. In a-T3, 'a' identifies the experiment and T3 a cluster of"
+                    + " three servers.",
             "",
-            "Where disk speed matters, the output names the load on the reference machine (quiet, busy or"
-                    + " busiest), and the simulation uses that machine's fsync latency."
+            "The load column shows how busy the reference machine was during a disk-bound measurement. The simulation"
+                    + " uses the fsync latency that was measured at that load."
         })
 public final class ConformanceCommand implements Callable<Integer> {
     private final CliConsole console;

@@ -16,7 +16,7 @@ import wavetank.sim.serve.ControlResponse;
 @Command(
         description = "Control a cluster that was started with serve.",
         sortOptions = false,
-        customSynopsis = "wavetank ctl [-s URL] VERB ARGS...",
+        customSynopsis = "wavetank ctl [-s URL] COMMAND ARGS...",
         footer = {
             "",
             "The command is 'status', 'speed FACTOR', or an action as in 'wavetank shell':",
@@ -33,7 +33,7 @@ public final class CtlCommand implements Callable<Integer> {
             description = "URL of any server in the cluster, even one that is down (default: nats://127.0.0.1:4222).")
     private String url = "nats://127.0.0.1:4222";
 
-    @Parameters(paramLabel = "VERB", arity = "1..*", description = "The control command and its arguments.")
+    @Parameters(paramLabel = "COMMAND", arity = "1..*", description = "The control command and its arguments.")
     private List<String> words = new ArrayList<>();
 
     public CtlCommand(CliConsole console) {

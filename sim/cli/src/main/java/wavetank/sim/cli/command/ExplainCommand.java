@@ -39,7 +39,7 @@ import wavetank.sim.scenario.Scenario;
             "  peer-remove SERVER         dry run of removing a server from the cluster",
             "  peer-remove stream STREAM SERVER",
             "                             dry run of removing one replica of a stream",
-            "  step N                     the Nth simulation event and its causes",
+            "  step N                     simulation step N and what caused it",
             "  violation                  the invariant violation and its causes",
             "",
             "Example: wavetank explain -f scenario.yaml --at 45s leader ORDERS"

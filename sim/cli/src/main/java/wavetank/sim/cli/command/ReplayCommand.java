@@ -23,11 +23,11 @@ import wavetank.sim.serve.SessionRecording;
 @Command(
         description = "Replay a recording and verify that the outcome is the same.",
         sortOptions = false,
-        customSynopsis = "wavetank replay RUN [--trace FILE]")
+        customSynopsis = "wavetank replay FILE [--trace FILE]")
 public final class ReplayCommand implements Callable<Integer> {
     private final CliConsole console;
 
-    @Parameters(paramLabel = "RUN", description = "A file written by run --record or serve --record.")
+    @Parameters(paramLabel = "FILE", description = "A file written by run --record or serve --record.")
     private String recording = "";
 
     @Option(names = "--trace", paramLabel = "FILE", description = "Write a trace of all messages and state changes.")

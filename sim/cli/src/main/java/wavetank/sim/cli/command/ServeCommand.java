@@ -31,7 +31,7 @@ import wavetank.sim.serve.SessionRecording;
         sortOptions = false,
         customSynopsis = {
             "wavetank serve [FILE] [--topology SPEC | --config CONF...] [--port N]",
-            "                      [--http N] [--speed 1x|10x|max] [--record RUN] [--seed N]"
+            "                      [--http N] [--speed 1x|10x|max] [--record FILE] [--seed N]"
         },
         footer = {
             "",
@@ -69,7 +69,7 @@ public final class ServeCommand implements Callable<Integer> {
             description = "Speed of virtual time relative to real time: a factor such as 10x, or max (default: 1x).")
     private String speed = "1x";
 
-    @Option(names = "--record", paramLabel = "RUN", description = "Record all client input to this file, for replay.")
+    @Option(names = "--record", paramLabel = "FILE", description = "Record all client input to this file, for replay.")
     private String record = "";
 
     @Option(names = "--seed", paramLabel = "N", description = "Override the scenario's seed.")

@@ -77,7 +77,9 @@ public final class ShellCommand implements Callable<Integer> {
     @Option(
             names = "--style",
             paramLabel = "S",
-            description = "Output style of the nats CLI: modern (default), classic-utf8, classic or docs.")
+            description =
+                    "Version of the nats CLI to imitate: modern (0.4.0, the default), classic-utf8 (0.0.35), classic"
+                            + " (0.0.22) or docs (the samples in the NATS documentation).")
     private String style = "";
 
     public ShellCommand(CliConsole console) {
