@@ -27,8 +27,8 @@ final class VersionedHelp {
     }
 
     /**
-     * Returns the resource suffix of a style. The NATS documentation shows the page of natscli 0.0.24 to 0.0.28, which,
-     * like that of 0.0.22, was printed on a wide terminal.
+     * Returns the resource suffix of a style. The {@code docs} page is the one in the NATS documentation (natscli
+     * 0.0.24 to 0.0.28). It and the 0.0.22 page were printed on a wide terminal.
      */
     private static String version(CliStyle style) {
         return switch (style) {

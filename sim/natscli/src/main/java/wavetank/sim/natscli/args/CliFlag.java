@@ -72,7 +72,7 @@ public record CliFlag(
         return new CliFlag(name, help, type, shortName, placeholder, defaults, value, choices, repeatable, hidden);
     }
 
-    /** Returns a copy that may be given several times. */
+    /** Returns a copy of this flag that may appear several times on a command line. */
     public CliFlag asRepeatable() {
         return new CliFlag(name, help, type, shortName, placeholder, defaults, envVar, choices, true, hidden);
     }

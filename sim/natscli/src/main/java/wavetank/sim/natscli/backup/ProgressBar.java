@@ -29,7 +29,7 @@ final class ProgressBar {
                 + format.apply((long) (bytes / seconds)) + "/s]");
     }
 
-    /** Formats a duration (ns), rounded to a multiple of {@code unit}. */
+    /** Formats a duration (ns), rounded to a multiple of {@code unitNanos}. */
     static String formatRounded(long nanos, long unit) {
         return Humanize.goDuration((nanos + unit / 2) / unit * unit);
     }

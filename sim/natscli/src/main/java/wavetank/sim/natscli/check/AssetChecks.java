@@ -21,8 +21,8 @@ import wavetank.sim.natscli.client.CommandException;
 import wavetank.sim.natscli.client.JsmClient;
 
 /**
- * The {@code server check} commands for a stream, a consumer and a stored message. Asset metadata may override the
- * threshold flags.
+ * The {@code server check} commands for a stream, a consumer and a stored message. The metadata of a stream or consumer
+ * may override the threshold flags.
  */
 final class AssetChecks {
     private static final String LOAD_ERROR_CONTEXT = "could not load info";

@@ -46,7 +46,10 @@ final class CheckRunner {
         return format.equals("prometheus") ? 0 : result.exitCode();
     }
 
-    /** Returns a numeric threshold from the asset's metadata, else from the flag; 0 if neither sets it. */
+    /**
+     * Returns a numeric threshold from the metadata of the stream or consumer, else from the flag; 0 if neither sets
+     * it.
+     */
     static long threshold(ParsedArgs args, SortedMap<String, String> metadata, String name) {
         String override = metadata.getOrDefault(METADATA_PREFIX + name, "");
         if (override.matches("\\d{1,18}")) {
@@ -55,7 +58,7 @@ final class CheckRunner {
         return Math.max(0, args.number(name));
     }
 
-    /** Returns a threshold in seconds from the asset's metadata, else from the flag. */
+    /** Returns a threshold in seconds from the metadata of the stream or consumer, else from the flag. */
     static double seconds(ParsedArgs args, SortedMap<String, String> metadata, String name) {
         String override = metadata.getOrDefault(METADATA_PREFIX + name, "");
         try {

@@ -15,10 +15,10 @@ import wavetank.sim.natscli.format.CliStyle;
  * @param variables environment variables, such as {@code NATS_*}, {@code COLUMNS} and {@code NOVALIDATE}
  * @param dialer opens the connection when the command needs one
  * @param defaultUser credentials used if the command line has none
- * @param systemUser credentials used instead for the {@code nats server} commands
+ * @param systemUser default credentials of the {@code nats server} commands
  * @param programs runs the {@code --translate} program and the editor
  * @param context name of the only configuration context, which is the scenario's name; empty for none
- * @param tieBreakOrder orders names for choices that the real CLI makes at random
+ * @param tieBreakOrder orders the candidates wherever the real CLI would pick one at random
  */
 public record CliEnvironment(
         CliStyle style,

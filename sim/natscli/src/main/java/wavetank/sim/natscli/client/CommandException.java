@@ -10,8 +10,8 @@ public final class CommandException extends Exception {
     private static final String NO_RESPONDERS = "nats: no responders available for request";
 
     /**
-     * Whether the real CLI exits immediately instead of returning the error. natscli 0.0.22 appends a help hint only to
-     * returned errors.
+     * Whether the real CLI exits on the spot instead of returning the error from the command's Go function. natscli
+     * 0.0.22 appends a help hint only to returned errors.
      */
     private final boolean fatal;
 
@@ -27,12 +27,12 @@ public final class CommandException extends Exception {
         this(message, fatal, false);
     }
 
-    /** Creates an error that the real command returns to its caller. */
+    /** Creates a non-fatal error: one that the command's Go function returns in the real CLI. */
     public static CommandException of(String message) {
         return new CommandException(message, false);
     }
 
-    /** Creates an error on which the real command exits immediately. */
+    /** Creates a fatal error: one on which the real CLI exits without returning from the command's Go function. */
     public static CommandException fatal(String message) {
         return new CommandException(message, true);
     }

@@ -83,8 +83,8 @@ public final class OrderedPullConsumer {
     }
 
     /**
-     * Replaces the consumer. It runs in a callback and must not block, so it schedules a retry in case the create
-     * request gets no response.
+     * Replaces the consumer. This method runs in a callback and must not block, so it schedules a retry in case the
+     * create request gets no response.
      */
     public void restart() {
         PullSubscription previous = subscription;

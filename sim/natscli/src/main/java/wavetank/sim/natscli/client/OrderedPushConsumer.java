@@ -181,8 +181,8 @@ public final class OrderedPushConsumer {
     }
 
     /**
-     * Replaces the consumer. It runs in a callback and must not block; if the create request fails, the watchdog
-     * triggers another restart.
+     * Replaces the consumer. This method runs in a callback and must not block; if the create request fails, the
+     * watchdog triggers another restart.
      */
     private void restart() {
         cancelWatchdog.run();

@@ -44,7 +44,7 @@ public final class SystemClient {
     /**
      * Requests STATSZ from all servers.
      *
-     * @param expected number of responses to wait for; 0 to collect until they stop
+     * @param expected number of responses to wait for; 0 to collect until none arrives for {@link #QUIET_MICROS}
      */
     public List<CliConnection.Message> ping(int expected) throws CommandException {
         return gather(PING, EMPTY_OBJECT, expected);
@@ -59,7 +59,7 @@ public final class SystemClient {
     /**
      * Sends a request and collects the responses.
      *
-     * @param expected number of responses to wait for; 0 to collect until they stop
+     * @param expected number of responses to wait for; 0 to collect until none arrives for {@link #QUIET_MICROS}
      */
     public List<CliConnection.Message> requestAll(String subject, Payload body, int expected) throws CommandException {
         return gather(subject, body, expected);

@@ -16,7 +16,7 @@ import wavetank.sim.natscli.client.CommandException;
 import wavetank.sim.natscli.expr.ExpressionException;
 import wavetank.sim.natscli.expr.FilterExpression;
 
-/** A filter for streams or consumers, built from flags. An asset matches if it passes every predicate. */
+/** A filter for assets (streams or consumers), built from flags. An asset matches if it passes every predicate. */
 public final class AssetFilter<T> {
     final ParsedArgs args;
     public final boolean invert;

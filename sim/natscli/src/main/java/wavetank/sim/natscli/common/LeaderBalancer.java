@@ -14,17 +14,18 @@ import wavetank.sim.natscli.client.CliSession;
 import wavetank.sim.natscli.client.CommandException;
 
 /**
- * Requests leader step-downs until all servers of a cluster lead about the same number of assets (jsm.go balancer).
+ * Balancer that requests leader step-downs until all servers of a cluster lead about the same number of entities
+ * (streams or consumers), like the jsm.go balancer.
  *
- * <p>The real CLI picks the next asset and its new leader at random. This class takes assets in alphabetical order and
- * moves each to the server that leads the fewest. A leaderless asset contributes only its replicas to the set of
- * servers.
+ * <p>The real CLI picks the next entity and its new leader at random. This class takes entities in the session's
+ * tie-break order (alphabetical by default) and moves each leadership to the replica that leads the fewest. A
+ * leaderless entity contributes only its replicas to the set of servers.
  */
 public final class LeaderBalancer {
     private static final int ROUNDS = 5;
     private static final int MAX_CONSECUTIVE_FAILURES = 1;
 
-    /** A replicated asset: a stream or a consumer. */
+    /** A replicated stream or consumer, which the CLI's log lines call an entity. */
     public record Entity(String name, ClusterInfo cluster) {}
 
     /** Sends the step-down request for one entity. */
@@ -37,7 +38,10 @@ public final class LeaderBalancer {
         final String name;
         final List<Entity> ledEntities = new ArrayList<>();
 
-        /** Number of leaders above (positive) or below (negative) the fair share. */
+        /**
+         * Number of entities that the server leads above (positive) or below (negative) the fair share. The log lines
+         * call it the offset.
+         */
         int offset;
 
         Server(String name) {
@@ -135,7 +139,7 @@ public final class LeaderBalancer {
 
     /**
      * Moves leaders off the server until it is down to its share, and returns how many moved. Stops at the first entity
-     * without an eligible target, which still reduces the server's offset.
+     * without an eligible target, which still reduces the server's surplus.
      */
     private int moveLeadersFrom(Server server, List<Server> servers, String cluster) throws CommandException {
         session.log("Rebalancing server '" + server.name + "' with offset of " + server.offset);

@@ -5,7 +5,7 @@ import java.time.Instant;
 import wavetank.sim.natscli.client.CliSession;
 import wavetank.sim.natscli.client.CommandException;
 
-/** Polls for a new leader every 500 ms, a limited number of times. */
+/** Poller that checks for a new leader every 500 ms, a limited number of times. */
 public final class LeaderPoller {
     private static final long TICK_MICROS = 500_000;
 

@@ -88,8 +88,8 @@ final class ConsumerAddAction {
     }
 
     /**
-     * Sets the consumer name to the durable name. An unnamed consumer gets a name derived from the clock, which keeps
-     * runs deterministic.
+     * Returns a copy whose name is the durable name, if there is one. An unnamed consumer gets a name derived from the
+     * clock, which keeps runs deterministic.
      */
     private static ConsumerConfig withName(CliSession session, ConsumerConfig config) throws CommandException {
         ConsumerConfigBuilder builder = config.toBuilder();

@@ -47,8 +47,8 @@ final class ConsumerQuery {
     }
 
     /**
-     * Adds a predicate for each flag, following the observed behavior of natscli v0.4.0. As there, {@code --idle}
-     * selects the consumers that are not idle.
+     * Adds a predicate for each flag, following the observed behavior of natscli v0.4.0. As in that version,
+     * {@code --idle} selects the consumers that are not idle.
      */
     private void addPredicates() throws CommandException {
         if (args.isTrue("pull")) {
@@ -76,7 +76,10 @@ final class ConsumerQuery {
         }
     }
 
-    /** Returns whether every priority group has a pinned client. The server reports only the first group. */
+    /**
+     * Returns whether the consumer has exactly one priority group and that group has a pinned client. The server
+     * reports only the first group, so a consumer with several never counts as fully pinned.
+     */
     private static boolean isFullyPinned(ConsumerInfo consumer) {
         return !consumer.pinned().client().isEmpty()
                 && consumer.config().priorityGroups().size() == 1;

@@ -17,7 +17,7 @@ final class BinaryOperators {
 
     private BinaryOperators() {}
 
-    /** An evaluation error without a source position, which the parser adds. */
+    /** An evaluation error without a source position. The parser adds the position. */
     static final class EvaluationException extends Exception {
         EvaluationException(String message) {
             super(message);

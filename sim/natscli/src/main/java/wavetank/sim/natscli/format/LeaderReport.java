@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 import wavetank.core.api.common.ClusterInfo;
 
 /**
- * The {@code RAFT Leader Report} table: the number of groups that each server leads, and its share of the cluster as
- * asterisks.
+ * The {@code RAFT Leader Report} table: the number of groups that each server leads, and its share of the cluster's
+ * groups as asterisks.
  */
 public final class LeaderReport {
     private record Leader(String cluster, String server, int groups) {}

@@ -96,8 +96,8 @@ public final class LinePlot {
     }
 
     /**
-     * Draws the axis labels and returns their width. If all values are equal, all labels are too, and higher values get
-     * fewer labels.
+     * Draws the axis labels and returns their width. If all samples are equal, every label shows that value, and the
+     * higher the value, the fewer rows get a label.
      */
     private int drawLabels(String[][] cells) {
         int offset = layout.offset();

@@ -125,7 +125,7 @@ final class ModernTableRenderer {
         }
     }
 
-    /** Splits a title into lines that fit, breaking inside words if necessary. */
+    /** Splits a title into lines that fit, without regard to word boundaries. */
     private static List<String> wrapTitle(String title, int available) {
         List<String> pieces = new ArrayList<>();
         String rest = title.strip();

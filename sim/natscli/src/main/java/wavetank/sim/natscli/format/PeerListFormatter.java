@@ -15,8 +15,9 @@ public final class PeerListFormatter {
     private PeerListFormatter() {}
 
     /**
-     * Formats the peers, sorted after marking. The leader is marked {@code *}; offline or outdated replicas are marked
-     * {@code !}, except in the {@code docs} style. Returns an empty string if the cluster is null.
+     * Formats the peers in sorted order. The leader is marked {@code *}; offline or outdated replicas are marked
+     * {@code !}, except in the {@code docs} style. The marks take part in the sorting. Returns an empty string if the
+     * cluster is null.
      */
     public static String render(@Nullable ClusterInfo cluster, CliStyle style) {
         if (cluster == null) {

@@ -176,13 +176,13 @@ public final class KvBucket {
         publish(key, Headers.NONE, value);
     }
 
-    /** Writes a value if the key's latest revision is {@code revision}; 0 requires that the key has none. */
+    /** Writes a value if the key's latest revision is {@code revision}; 0 requires that the key has no revision yet. */
     void update(String key, Payload value, long revision) throws CommandException {
         publish(key, expectedRevisionHeader(revision), value);
     }
 
     /**
-     * Writes a value if the key has none.
+     * Writes a value if the key does not exist or is deleted.
      *
      * @param ttl Go duration string, or empty for no TTL
      */

@@ -31,7 +31,8 @@ public final class KvBucketActions {
         Optional<ApiError> error = natsGo.createStream(config);
         if (error.isPresent()) {
             if (error.get().errCode() == STREAM_NAME_IN_USE) {
-                // nats.go fetches the stream to see whether it differs only in defaults of older library versions.
+                // Like nats.go, fetch the existing stream. nats.go does so to see whether it differs only in the
+                // defaults of older library versions; here the response is unused.
                 natsGo.streamInfo(config.name());
             }
             throw createError(name, error.get());
@@ -39,7 +40,7 @@ public final class KvBucketActions {
         return show(session, natsGo.streamInfo(config.name()));
     }
 
-    /** Converts a stream creation error as nats.go does, which has its own message for a name in use. */
+    /** Converts a stream creation error as nats.go does. A name that is already in use has its own message. */
     public static CommandException createError(String name, ApiError error) {
         if (error.errCode() != STREAM_NAME_IN_USE) {
             return CommandException.fromClientLibrary(error);

@@ -151,7 +151,7 @@ final class ObjectBucket {
                 (message, delivery) -> chunks.accept(message.payload().toBytes()));
     }
 
-    /** Watches for object changes, starting with the existing objects. */
+    /** Watches for object changes, starting with the stored metadata that {@code deliverPolicy} selects. */
     OrderedPushConsumer watch(DeliverPolicy deliverPolicy, Consumer<Entry> listener) throws CommandException {
         String metadataSubjects = "$O." + name + ".M.>";
         natsGo.findMessageDirect(stream, 0, metadataSubjects);

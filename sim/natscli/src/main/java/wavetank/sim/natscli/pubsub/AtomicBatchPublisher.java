@@ -72,8 +72,8 @@ final class AtomicBatchPublisher {
     }
 
     /**
-     * Sends the batch. The first message is sent as a request, so that a stream that rejects batches fails early. Like
-     * the real CLI, the commit message carries only the body of the last line, without user headers.
+     * Sends the batch. The first message is sent as a request, so that the command fails early if the stream rejects
+     * batches. As in the real CLI, the commit message carries only the body of the last line, without user headers.
      */
     private void commit(String subject) throws CommandException {
         String id = session.uniqueId(ID_LENGTH);

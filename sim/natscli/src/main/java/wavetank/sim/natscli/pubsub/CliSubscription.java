@@ -181,7 +181,10 @@ final class CliSubscription {
         return args.number("count") > 0 && count >= args.number("count");
     }
 
-    /** Unsubscribes. The command finishes only after all pending requests have their responses. */
+    /**
+     * Unsubscribes from the subjects. With {@code --match-replies}, the command finishes only after all pending
+     * requests have their responses.
+     */
     private void finish() {
         finished = pendingRequests.isEmpty();
         cleanups.forEach(Runnable::run);

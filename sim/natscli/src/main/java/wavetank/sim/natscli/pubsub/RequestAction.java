@@ -75,8 +75,8 @@ final class RequestAction {
     /**
      * Sends one request and prints several responses. Returns false if there are no responders.
      *
-     * @param expected maximum number of responses, of which an empty one is the last; 0 to collect until the
-     *     timeout
+     * @param expected maximum number of responses, or 0 to collect until the timeout; if positive, an empty
+     *     response also ends the output
      */
     private boolean sendAndGather(String subject, Headers headers, Payload body, int expected) throws CommandException {
         Instant start = session.now();

@@ -87,7 +87,7 @@ final class ConnectionReport {
         };
     }
 
-    /** Returns the cells of a row, with the optional last cell appended. */
+    /** Returns the cells of a row, followed by the cell of the Reason column if that column is shown. */
     private static List<String> cells(boolean includeLast, String last, String... cells) {
         List<String> all = new ArrayList<>(List.of(cells));
         if (includeLast) {

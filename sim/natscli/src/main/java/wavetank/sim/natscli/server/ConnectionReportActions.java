@@ -53,7 +53,7 @@ public final class ConnectionReportActions {
 
     /**
      * Runs {@code account report connections}. An account user cannot query the number of servers, so this collects
-     * responses until they stop.
+     * responses until no more arrive.
      */
     static int accountConnections(CliSession session) throws CommandException {
         return show(session, fetchConnections(session, "", 0));

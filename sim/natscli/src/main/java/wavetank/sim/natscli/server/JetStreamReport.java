@@ -101,7 +101,8 @@ public final class JetStreamReport {
         }
 
         /**
-         * Returns whether the server reports itself as the meta leader. During an election, zero or two servers may.
+         * Returns whether the server reports itself as the meta leader. During an election, this may be true of no
+         * server or of two.
          */
         boolean isMetaLeader() {
             MetaClusterInfo meta = reply.data().meta();
@@ -217,8 +218,8 @@ public final class JetStreamReport {
     }
 
     /**
-     * Returns the ascending order. natscli 0.0.23 inverts the reverse flag, so the caller reverses it by default for
-     * that style.
+     * Returns the ascending order. natscli 0.0.23 inverts the reverse flag, so the caller reverses this order by
+     * default in the {@code classic} style.
      */
     private Comparator<ServerRow> comparator() {
         return switch (options.sort()) {
@@ -316,8 +317,8 @@ public final class JetStreamReport {
     }
 
     /**
-     * Formats the streams, consumers, messages, bytes, memory, file and request columns, then the last column, which is
-     * numeric in the modern style.
+     * Formats the streams, consumers, messages, bytes, memory, file and API request cells, then the last cell: Pending
+     * (a numeric cell) in the modern style, API Err in the others.
      */
     private List<Object> counts(long... numbers) {
         List<Object> counts = new ArrayList<>(List.of(

@@ -12,7 +12,9 @@ import wavetank.sim.natscli.client.SystemClient;
 
 /** Implementation of {@code server request jetstream}: prints each server's raw JSZ response on one line. */
 final class JszRequestAction {
-    /** natscli 0.0.22 prints the responses as indented JSON. */
+    /**
+     * Indentation in spaces for the 2021 CLI versions, which print each response as indented JSON instead of one line.
+     */
     private static final int LEGACY_JSON_INDENT = 3;
 
     private JszRequestAction() {}

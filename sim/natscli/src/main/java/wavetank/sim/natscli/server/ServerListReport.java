@@ -95,7 +95,10 @@ public final class ServerListReport {
                 : servers + "\n" + list.clusterTable(clusters).render(context);
     }
 
-    /** Returns whether the order is reversed. natscli 0.0.23 inverts the flag. */
+    /**
+     * Returns whether the order is reversed. In the ASCII styles (natscli 0.0.23 and earlier), {@code -R} has the
+     * opposite effect.
+     */
     private boolean isReversed() {
         return options.reverse() != style.isAscii();
     }

@@ -144,7 +144,10 @@ final class ServerReportActions {
 
     // ---- server ping
 
-    /** Pings all servers. Waits until the timeout if fewer respond than the first response reports as active. */
+    /**
+     * Pings all servers. Waits until the timeout if fewer servers respond than expected; without the {@code expect}
+     * argument, the expected number is the count of active servers in the first response.
+     */
     static int ping(CliSession session) throws CommandException {
         ParsedArgs args = session.args();
         CliConnection connection = session.connection();

@@ -18,7 +18,8 @@ import wavetank.sim.natscli.common.UnsimulatedCommands;
 
 /**
  * Implementation of {@code server watch}, based on the servers' periodic STATSZ events. The real CLI redraws the screen
- * every second. Because time is virtual here, this class prints a new table after each round of events instead.
+ * every second. Because time is virtual here, this class instead prints a new table after each round of events. A round
+ * ends when every known server has sent an event, or when one sends its second.
  */
 final class ServerWatchAction {
     private static final String STATSZ_SUBJECT = "$SYS.SERVER.*.STATSZ";

@@ -212,7 +212,7 @@ final class ClassicStreamInfoRenderer {
         }
     }
 
-    /** Formats a sequence with its time, which these versions always print in UTC. */
+    /** Formats a sequence with its time, which the older CLI versions always print in UTC. */
     private static String formatSequence(long sequence, Instant time) {
         return ApiValueFormatter.isKnownTime(time)
                 ? Humanize.commas(sequence) + " @ " + Humanize.utcTime(time)

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Tests that the scripted prompter prints one final line per prompt. */
+/** Tests the answers, output and errors of the scripted prompter. */
 class ScriptedPrompterTest {
     private final StringBuilder out = new StringBuilder();
 
