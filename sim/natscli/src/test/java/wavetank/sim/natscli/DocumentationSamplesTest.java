@@ -39,11 +39,11 @@ final class DocumentationSamplesTest {
     @Test
     void serverReportMatchesTheSampleExactly() {
         List<PeerInfo> replicas = List.of(
-                ReportFixtures.current("n1-c2", FIFTY_MILLIS),
+                ReportFixtures.currentPeer("n1-c2", FIFTY_MILLIS),
                 new PeerInfo("n2-c1", false, true, Duration.ofSeconds(9).toNanos(), 2, ""),
-                ReportFixtures.current("n2-c2", FIFTY_MILLIS),
-                ReportFixtures.current("n3-c1", FIFTY_MILLIS),
-                ReportFixtures.current("n3-c2", FIFTY_MILLIS));
+                ReportFixtures.currentPeer("n2-c2", FIFTY_MILLIS),
+                ReportFixtures.currentPeer("n3-c1", FIFTY_MILLIS),
+                ReportFixtures.currentPeer("n3-c2", FIFTY_MILLIS));
         List<ApiResponse.Jsz> replies = List.of(
                 ReportFixtures.jsz("n3-c2", 0, 0, 0, 0, 1, 0),
                 ReportFixtures.jsz("n3-c1", 6, 24, 2946, BYTES_PER_SERVER, 3, 0),
@@ -63,8 +63,8 @@ final class DocumentationSamplesTest {
                 ReportFixtures.cluster(
                         "C1",
                         "n1-c1",
-                        ReportFixtures.current("n4-c1", Duration.ofMillis(70)),
-                        ReportFixtures.current("n3-c1", Duration.ofMillis(70))));
+                        ReportFixtures.currentPeer("n4-c1", Duration.ofMillis(70)),
+                        ReportFixtures.currentPeer("n3-c1", Duration.ofMillis(70))));
         assertThat(StreamInfoReport.renderCreated(added, DOCS))
                 .satisfies(text -> assertContainsLinesOf(text, "reports/docs/stream-add.txt"));
 
@@ -74,8 +74,8 @@ final class DocumentationSamplesTest {
                 ReportFixtures.cluster(
                         "c1",
                         "n3-c1",
-                        ReportFixtures.current("n1-c1", Duration.ofMillis(20)),
-                        ReportFixtures.outdated("n2-c1", Duration.ofMillis(420), 0)));
+                        ReportFixtures.currentPeer("n1-c1", Duration.ofMillis(20)),
+                        ReportFixtures.outdatedPeer("n2-c1", Duration.ofMillis(420), 0)));
         assertThat(StreamInfoReport.render(moved, false, DOCS))
                 .satisfies(text -> assertContainsLinesOf(text, "reports/docs/stream-info.txt"));
     }

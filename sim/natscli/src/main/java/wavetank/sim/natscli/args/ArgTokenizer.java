@@ -104,12 +104,12 @@ final class ArgTokenizer {
     private ArgToken readShort(String word) {
         int letter = word.codePointAt(1);
         String name = Character.toString(letter);
-        String rest = word.substring(1 + name.length());
-        if (!rest.isEmpty()) {
+        String restOfWord = word.substring(1 + name.length());
+        if (!restOfWord.isEmpty()) {
             if (shortFlagTakesValue.test(letter)) {
-                lookahead.push(new ArgToken(Type.WORD, rest));
+                lookahead.push(new ArgToken(Type.WORD, restOfWord));
             } else {
-                words.push("-" + rest);
+                words.push("-" + restOfWord);
             }
         }
         return new ArgToken(Type.SHORT, name);

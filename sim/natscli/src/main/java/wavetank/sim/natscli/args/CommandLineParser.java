@@ -48,8 +48,8 @@ public final class CommandLineParser<A> {
 
     public ParseResult<A> parse(List<String> words) {
         ScannedCommandLine<A> line = new ScannedCommandLine<>(root, words);
-        boolean help = line.hasFlag(HELP);
-        Optional<String> environmentError = help ? Optional.empty() : findInvalidEnvironmentValue(line);
+        boolean helpRequested = line.hasFlag(HELP);
+        Optional<String> environmentError = helpRequested ? Optional.empty() : findInvalidEnvironmentValue(line);
         if (environmentError.isPresent()) {
             return new ParseResult.Invalid<>(environmentError.get(), "");
         }
@@ -62,7 +62,7 @@ public final class CommandLineParser<A> {
         if (line.error().isPresent()) {
             return usageError(line.error().get(), line);
         }
-        if (help) {
+        if (helpRequested) {
             return new ParseResult.Help<>(helpRenderer.render(line, true), line.commandNames());
         }
         return validate(line);
@@ -73,9 +73,9 @@ public final class CommandLineParser<A> {
         if (valueError.isPresent()) {
             return new ParseResult.Invalid<>(valueError.get(), "");
         }
-        Optional<String> repeated = findRepeatedFlag(line);
-        if (repeated.isPresent()) {
-            return usageError("flag '" + repeated.get() + "' cannot be repeated", line);
+        Optional<String> repeatedFlag = findRepeatedFlag(line);
+        if (repeatedFlag.isPresent()) {
+            return usageError("flag '" + repeatedFlag.get() + "' cannot be repeated", line);
         }
         if (line.path().isEmpty()) {
             return new ParseResult.Help<>(helpRenderer.render(line, false), line.commandNames());
@@ -83,17 +83,17 @@ public final class CommandLineParser<A> {
         if (!line.command().subcommands().isEmpty()) {
             return usageError(NO_SUBCOMMAND, line);
         }
-        List<String> flags = line.command().requiredFlags().stream()
+        List<String> missingFlags = line.command().requiredFlags().stream()
                 .filter(name -> !line.hasFlag(name))
                 .map(name -> "--" + name)
                 .toList();
-        if (!flags.isEmpty()) {
-            String noun = flags.size() == 1 ? "required flag " : "required flags ";
-            return usageError(noun + String.join(", ", flags) + " not provided", line);
+        if (!missingFlags.isEmpty()) {
+            String noun = missingFlags.size() == 1 ? "required flag " : "required flags ";
+            return usageError(noun + String.join(", ", missingFlags) + " not provided", line);
         }
-        Optional<PositionalArgument> missing = findMissingArgument(line);
-        if (missing.isPresent()) {
-            return usageError("required argument '" + missing.get().name() + "' not provided", line);
+        Optional<PositionalArgument> missingArgument = findMissingArgument(line);
+        if (missingArgument.isPresent()) {
+            return usageError("required argument '" + missingArgument.get().name() + "' not provided", line);
         }
         A action = line.command().action();
         if (action == null) {
@@ -162,13 +162,13 @@ public final class CommandLineParser<A> {
 
     private Optional<String> validateValue(ValueType type, List<String> choices, String value) {
         try {
-            return Optional.ofNullable(checkValue(type, choices, value));
+            return Optional.ofNullable(findValueError(type, choices, value));
         } catch (GoStrconv.InvalidNumberException | FiskDurations.InvalidDurationException e) {
             return Optional.ofNullable(e.getMessage());
         }
     }
 
-    private @Nullable String checkValue(ValueType type, List<String> choices, String value)
+    private @Nullable String findValueError(ValueType type, List<String> choices, String value)
             throws GoStrconv.InvalidNumberException, FiskDurations.InvalidDurationException {
         switch (type) {
             case BOOL, NEGATABLE_BOOL, STRING -> {}
@@ -226,20 +226,21 @@ public final class CommandLineParser<A> {
         for (CliFlag flag : line.knownFlags()) {
             flags.put(flag.name(), defaults(flag));
         }
-        List<String> explicit = new ArrayList<>();
+        List<String> explicitFlags = new ArrayList<>();
         for (ScannedCommandLine.Match<CliFlag> flag : line.flags()) {
             String name = flag.spec().name();
-            List<String> all =
-                    explicit.contains(name) ? new ArrayList<>(flags.getOrDefault(name, List.of())) : new ArrayList<>();
-            all.add(flag.value());
-            flags.put(name, all);
-            explicit.add(name);
+            List<String> values = explicitFlags.contains(name)
+                    ? new ArrayList<>(flags.getOrDefault(name, List.of()))
+                    : new ArrayList<>();
+            values.add(flag.value());
+            flags.put(name, values);
+            explicitFlags.add(name);
         }
         Map<String, String> arguments = new LinkedHashMap<>();
         for (ScannedCommandLine.Match<PositionalArgument> argument : line.arguments()) {
             arguments.merge(argument.spec().name(), argument.value(), (a, b) -> a + " " + b);
         }
-        return new ParsedArgs(flags, arguments, explicit);
+        return new ParsedArgs(flags, arguments, explicitFlags);
     }
 
     private List<String> defaults(CliFlag flag) {

@@ -17,10 +17,10 @@ public final class FiskDurations {
     }
 
     private static final Pattern PART = Pattern.compile("([-+]?)([\\d.]+)([a-zA-Z]+)");
-    private static final double MICRO = 1_000;
-    private static final double MILLI = 1_000_000;
-    private static final double SECOND = 1_000_000_000;
-    private static final double HOUR = 3_600 * SECOND;
+    private static final double NANOS_PER_MICRO = 1_000;
+    private static final double NANOS_PER_MILLI = 1_000_000;
+    private static final double NANOS_PER_SECOND = 1_000_000_000;
+    private static final double NANOS_PER_HOUR = 3_600 * NANOS_PER_SECOND;
 
     private FiskDurations() {}
 
@@ -46,8 +46,8 @@ public final class FiskDurations {
         if (!matched) {
             throw new InvalidDurationException("invalid duration");
         }
-        long rounded = (long) nanos;
-        return negative ? -rounded : rounded;
+        long wholeNanos = (long) nanos;
+        return negative ? -wholeNanos : wholeNanos;
     }
 
     private static double parseNumber(String digits) throws InvalidDurationException {
@@ -62,15 +62,15 @@ public final class FiskDurations {
     private static double unitNanos(String unit) throws InvalidDurationException {
         return switch (unit) {
             case "ns" -> 1;
-            case "us" -> MICRO;
-            case "ms" -> MILLI;
-            case "s" -> SECOND;
-            case "m" -> 60 * SECOND;
-            case "h" -> HOUR;
-            case "d", "D" -> 24 * HOUR;
-            case "w", "W" -> 7 * 24 * HOUR;
-            case "M" -> 30 * 24 * HOUR;
-            case "y", "Y" -> 365 * 24 * HOUR;
+            case "us" -> NANOS_PER_MICRO;
+            case "ms" -> NANOS_PER_MILLI;
+            case "s" -> NANOS_PER_SECOND;
+            case "m" -> 60 * NANOS_PER_SECOND;
+            case "h" -> NANOS_PER_HOUR;
+            case "d", "D" -> 24 * NANOS_PER_HOUR;
+            case "w", "W" -> 7 * 24 * NANOS_PER_HOUR;
+            case "M" -> 30 * 24 * NANOS_PER_HOUR;
+            case "y", "Y" -> 365 * 24 * NANOS_PER_HOUR;
             default -> throw new InvalidDurationException("invalid duration: invalid unit " + unit);
         };
     }

@@ -27,16 +27,16 @@ final class GoDocFormatter {
     static List<String> format(String text, int width) {
         List<String> out = new ArrayList<>();
         List<String> block = new ArrayList<>();
-        List<String> all = (text + "\n\n").lines().toList();
-        for (int i = 0; i < all.size(); i++) {
-            String line = all.get(i);
+        List<String> lines = (text + "\n\n").lines().toList();
+        for (int i = 0; i < lines.size(); i++) {
+            String line = lines.get(i);
             boolean blank = line.isBlank();
             if (!block.isEmpty() && (blank || isCode(line) != isCode(block.get(0)))) {
                 appendBlock(block, width, out);
                 block.clear();
             }
             if (!blank) {
-                block.add(isHeading(all, i) ? "# " + line : line);
+                block.add(isHeading(lines, i) ? "# " + line : line);
             }
         }
         if (!block.isEmpty()) {
@@ -86,32 +86,35 @@ final class GoDocFormatter {
     private static List<String> wrap(String text, int width) {
         List<String> words = List.of(text.strip().split("\\s+"));
         int count = words.size();
-        int[] end = new int[count + 1];
+        int[] wordEnd = new int[count + 1];
         for (int i = 0; i < count; i++) {
-            end[i + 1] = end[i] + words.get(i).codePointCount(0, words.get(i).length()) + 1;
+            wordEnd[i + 1] =
+                    wordEnd[i] + words.get(i).codePointCount(0, words.get(i).length()) + 1;
         }
         long[] overflow = new long[count + 1];
         long[] cost = new long[count + 1];
-        int[] from = new int[count + 1];
+        int[] lineStart = new int[count + 1];
         for (int j = 1; j <= count; j++) {
-            from[j] = -1;
+            lineStart[j] = -1;
             for (int i = 0; i < j; i++) {
-                int length = end[j] - 1 - end[i];
+                int length = wordEnd[j] - 1 - wordEnd[i];
                 long square = (long) (width - length) * (width - length);
                 long penalty = endsInPunctuation(words.get(j - 1)) ? 0 : BREAK_PENALTY;
-                boolean last = j == count && length <= width;
+                boolean lastLineFits = j == count && length <= width;
                 long newOverflow = overflow[i] + (length > width ? square : 0);
-                long newCost = cost[i] + (last ? 0 : penalty + (length > width ? 0 : square));
-                if (from[j] < 0 || newOverflow < overflow[j] || (newOverflow == overflow[j] && newCost < cost[j])) {
-                    from[j] = i;
+                long newCost = cost[i] + (lastLineFits ? 0 : penalty + (length > width ? 0 : square));
+                if (lineStart[j] < 0
+                        || newOverflow < overflow[j]
+                        || (newOverflow == overflow[j] && newCost < cost[j])) {
+                    lineStart[j] = i;
                     overflow[j] = newOverflow;
                     cost[j] = newCost;
                 }
             }
         }
         List<String> lines = new ArrayList<>();
-        for (int j = count; j > 0; j = from[j]) {
-            lines.add(0, String.join(" ", words.subList(from[j], j)));
+        for (int j = count; j > 0; j = lineStart[j]) {
+            lines.add(0, String.join(" ", words.subList(lineStart[j], j)));
         }
         return lines;
     }

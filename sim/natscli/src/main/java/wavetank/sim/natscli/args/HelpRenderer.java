@@ -7,9 +7,9 @@ import java.util.stream.Collectors;
 /** Renderer of help pages in the compact layout of fisk, the real CLI's argument parser. */
 final class HelpRenderer<A> {
     private static final int INDENT = 2;
-    private static final int GAP = 2;
+    private static final int COLUMN_GAP = 2;
     private static final int MIN_LEFT_COLUMN_LIMIT = 30;
-    private static final double LEFT_SHARE = 0.75 / 2;
+    private static final double LEFT_COLUMN_FRACTION = 0.75 / 2;
 
     private record Row(String left, String right) {}
 
@@ -163,20 +163,20 @@ final class HelpRenderer<A> {
 
     /** Appends a two-column table (fisk {@code formatTwoColumns}). A left cell that is too wide gets its own line. */
     private void appendTable(StringBuilder out, String title, List<Row> rows) {
-        int limit = Math.max((int) (width * LEFT_SHARE), MIN_LEFT_COLUMN_LIMIT);
-        int left = rows.stream()
+        int leftWidthLimit = Math.max((int) (width * LEFT_COLUMN_FRACTION), MIN_LEFT_COLUMN_LIMIT);
+        int leftWidth = rows.stream()
                 .mapToInt(r -> r.left().length())
-                .filter(n -> n < limit)
+                .filter(n -> n < leftWidthLimit)
                 .max()
                 .orElse(0);
         String indent = " ".repeat(INDENT);
-        String continuation = indent + " ".repeat(left + GAP);
+        String continuation = indent + " ".repeat(leftWidth + COLUMN_GAP);
         out.append(title).append('\n');
         for (Row row : rows) {
-            List<String> lines = GoDocFormatter.format(row.right(), width - left - GAP - INDENT);
+            List<String> lines = GoDocFormatter.format(row.right(), width - leftWidth - COLUMN_GAP - INDENT);
             out.append(indent).append(row.left());
-            out.append(" ".repeat(Math.max(0, left - row.left().length()) + GAP));
-            if (row.left().length() >= limit) {
+            out.append(" ".repeat(Math.max(0, leftWidth - row.left().length()) + COLUMN_GAP));
+            if (row.left().length() >= leftWidthLimit) {
                 out.append('\n').append(continuation);
             }
             out.append(lines.isEmpty() ? "" : lines.get(0)).append('\n');

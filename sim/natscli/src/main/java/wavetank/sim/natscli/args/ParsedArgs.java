@@ -34,8 +34,8 @@ public final class ParsedArgs {
 
     /** Returns a flag's last value, or an empty string if it has none. */
     public String string(String name) {
-        List<String> all = strings(name);
-        return all.isEmpty() ? "" : all.get(all.size() - 1);
+        List<String> values = strings(name);
+        return values.isEmpty() ? "" : values.get(values.size() - 1);
     }
 
     public List<String> strings(String name) {

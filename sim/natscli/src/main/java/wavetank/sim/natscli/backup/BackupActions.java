@@ -21,7 +21,7 @@ final class BackupActions {
     static final String MEMORY_STREAM_ERROR = "memory streams do not support snapshots";
 
     private static final int DEFAULT_CHUNK_BYTES = 128 * 1024;
-    private static final long MILLISECOND = 1_000_000;
+    private static final long NANOS_PER_MILLI = 1_000_000;
 
     /**
      * Options of one backup.
@@ -36,11 +36,11 @@ final class BackupActions {
     static int backupStream(CliSession session) throws CommandException {
         ParsedArgs args = session.args();
         StreamInfo stream = session.jetStream().streamInfo(args.argument("stream"));
-        int chunk = parseSize(args.string("chunk-size"));
+        int chunkSize = parseSize(args.string("chunk-size"));
         BackupOptions options = new BackupOptions(
                 args.isTrue("consumers"),
                 args.isTrue("check"),
-                chunk == 0 ? DEFAULT_CHUNK_BYTES : chunk,
+                chunkSize == 0 ? DEFAULT_CHUNK_BYTES : chunkSize,
                 parseSize(args.string("window-size")));
         try {
             backUp(session, stream.config(), args.argument("target"), options);
@@ -90,7 +90,7 @@ final class BackupActions {
     private static String formatSummary(String stream, BackupDownload transfer, long uncompressedBytes, long nanos) {
         return "Received " + Humanize.bytes(transfer.archive().length) + " compressed data in "
                 + Humanize.commas(transfer.chunks()) + " chunks for stream \"" + stream + "\" in "
-                + ProgressBar.formatRounded(nanos, MILLISECOND) + ", " + Humanize.bytes(uncompressedBytes)
+                + ProgressBar.formatRounded(nanos, NANOS_PER_MILLI) + ", " + Humanize.bytes(uncompressedBytes)
                 + " uncompressed ";
     }
 

@@ -39,13 +39,13 @@ final class BackupDownload {
     boolean awaitCompletion() throws CommandException {
         CliConnection connection = session.connection();
         Runnable unsubscribe = connection.subscribe(inbox, "", this::onMessage);
-        int before;
+        int chunksBeforeWait;
         do {
-            before = chunks;
-            int chunksSeen = before;
+            chunksBeforeWait = chunks;
+            int chunksSeen = chunksBeforeWait;
             connection.await(
                     () -> finished || chunks > chunksSeen, Math.max(session.timeoutMicros(), IDLE_TIMEOUT_MICROS));
-        } while (!finished && chunks > before);
+        } while (!finished && chunks > chunksBeforeWait);
         unsubscribe.run();
         if (!error.isEmpty()) {
             throw CommandException.of(error);

@@ -16,7 +16,7 @@ final class ProgressBar {
     /** Time for which the real CLI shows the finished bar. */
     private static final long FINAL_FRAME_MICROS = 300_000;
 
-    private static final long MILLISECOND = 1_000_000;
+    private static final long NANOS_PER_MILLI = 1_000_000;
     private static final String[] UNITS = {"KB", "MB", "GB", "TB", "PB"};
 
     private ProgressBar() {}
@@ -25,13 +25,13 @@ final class ProgressBar {
     static void printFinalFrame(CliSession session, long bytes, long nanos, LongFunction<String> format) {
         session.requireConnection().sleep(FINAL_FRAME_MICROS);
         double seconds = Math.max(nanos, FIRST_FRAME_NANOS) / 1e9;
-        session.printLine(" done! [" + format.apply(bytes) + " in " + formatRounded(nanos, MILLISECOND) + "; "
+        session.printLine(" done! [" + format.apply(bytes) + " in " + formatRounded(nanos, NANOS_PER_MILLI) + "; "
                 + format.apply((long) (bytes / seconds)) + "/s]");
     }
 
     /** Formats a duration (ns), rounded to a multiple of {@code unitNanos}. */
-    static String formatRounded(long nanos, long unit) {
-        return Humanize.goDuration((nanos + unit / 2) / unit * unit);
+    static String formatRounded(long nanos, long unitNanos) {
+        return Humanize.goDuration((nanos + unitNanos / 2) / unitNanos * unitNanos);
     }
 
     /** Formats a size in powers of 1,000. */

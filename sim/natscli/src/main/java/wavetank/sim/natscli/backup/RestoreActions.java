@@ -22,7 +22,7 @@ import wavetank.sim.natscli.stream.StreamInfoReport;
 /** Implementations of {@code stream restore} and {@code account restore}. */
 final class RestoreActions {
     private static final long NANOS_PER_SECOND = 1_000_000_000;
-    private static final String FAILED = "restore failed";
+    private static final String RESTORE_FAILED = "restore failed";
 
     private RestoreActions() {}
 
@@ -35,7 +35,7 @@ final class RestoreActions {
 
     private static void restore(CliSession session, JsmClient api, String path) throws CommandException {
         BackupDirectory directory = new BackupDirectory(session.files(), path);
-        BackupMetadata backup = withContext(FAILED, directory::readMetadata);
+        BackupMetadata backup = withContext(RESTORE_FAILED, directory::readMetadata);
         String name = backup.config().name();
         if (withContext("Could not check if the stream already exist", () -> streamExists(api, name))) {
             throw CommandException.of("Stream \"" + name + "\" already exist");
@@ -43,7 +43,7 @@ final class RestoreActions {
         BackupMetadata toRestore = backup.withConfig(restoredConfig(session, backup.config()));
         session.print("Starting restore of Stream \"" + name + "\" from file \"" + path + "\"\n\n");
         Instant start = session.now();
-        int chunks = withContext(FAILED, () -> upload(session, api, directory, toRestore));
+        int chunks = withContext(RESTORE_FAILED, () -> upload(session, api, directory, toRestore));
         long nanos = Duration.between(start, session.now()).toNanos();
         if (session.args().isTrue("progress")) {
             ProgressBar.printFinalFrame(
@@ -51,7 +51,7 @@ final class RestoreActions {
         }
         session.print(
                 "\nRestored stream \"" + name + "\" in " + ProgressBar.formatRounded(nanos, NANOS_PER_SECOND) + "\n\n");
-        show(session, withContext("could not request Stream info", () -> api.streamInfo(name)));
+        printStreamInfo(session, withContext("could not request Stream info", () -> api.streamInfo(name)));
     }
 
     /** A step that may fail. */
@@ -107,7 +107,7 @@ final class RestoreActions {
     }
 
     /** Prints the stream information with an empty name, as the real CLI does. */
-    private static void show(CliSession session, StreamInfo stream) {
+    private static void printStreamInfo(CliSession session, StreamInfo stream) {
         StreamConfigBuilder nameless = stream.config().toBuilder().name("");
         session.print(
                 StreamInfoReport.renderBlock(stream.withConfig(nameless.build()), false, session.reportContext()));
@@ -118,10 +118,10 @@ final class RestoreActions {
         String directory = session.args().argument("directory");
         BackupDirectory.requireDirectory(files, directory);
         JsmClient api = session.jetStream();
-        List<String> existing = api.streamNames("");
+        List<String> existingStreams = api.streamNames("");
         List<String> streams = listDirectory(files, directory);
         for (String stream : streams) {
-            validateEntry(files, directory, stream, existing);
+            validateEntry(files, directory, stream, existingStreams);
         }
         session.print("Restoring backup of all " + streams.size() + " streams in directory \"" + directory + "\"\n\n");
         for (String stream : streams) {
@@ -138,13 +138,14 @@ final class RestoreActions {
         }
     }
 
-    private static void validateEntry(CliFileSystem files, String directory, String stream, List<String> existing)
+    private static void validateEntry(
+            CliFileSystem files, String directory, String stream, List<String> existingStreams)
             throws CommandException {
         String path = BackupDirectory.resolve(directory, stream);
         if (!files.isDirectory(path)) {
             throw CommandException.of("expected a directory \"" + stream + "\"");
         }
-        if (existing.contains(stream)) {
+        if (existingStreams.contains(stream)) {
             throw CommandException.of("stream \"" + stream + "\" exists already");
         }
         new BackupDirectory(files, path).requireMetadata();

@@ -17,7 +17,7 @@ final class RestoreUpload {
     static final int CHUNK_BYTES = 64 * 1024;
 
     /** Number of progress lines logged for a long transfer. */
-    private static final int PROGRESS_STEPS = 20;
+    private static final int PROGRESS_LINES = 20;
 
     /** Time allowed for the server to unpack the archive. */
     private static final long RESTORE_TIMEOUT_MICROS = 60 * Micros.MINUTE;
@@ -42,11 +42,11 @@ final class RestoreUpload {
     /** Sends the archive and returns the number of chunks. Logs the progress if the progress bar is disabled. */
     int send(String stream, String file) throws CommandException {
         log("Starting restore of \"" + stream + "\" from " + file + " using " + expectedChunks + " chunks");
-        int step = (expectedChunks + PROGRESS_STEPS - 1) / PROGRESS_STEPS;
+        int chunksPerProgressLine = (expectedChunks + PROGRESS_LINES - 1) / PROGRESS_LINES;
         int sent = 0;
         for (int from = 0; from < archive.length; from += CHUNK_BYTES) {
             sendChunk(Arrays.copyOfRange(archive, from, Math.min(archive.length, from + CHUNK_BYTES)));
-            if (sent > 0 && sent % step == 0) {
+            if (sent > 0 && sent % chunksPerProgressLine == 0) {
                 log("Sent " + sent + " chunks");
             }
             sent++;

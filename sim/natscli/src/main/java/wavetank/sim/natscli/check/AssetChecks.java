@@ -74,9 +74,9 @@ final class AssetChecks {
     /** Checks the leader and the replica count. Returns whether the individual peers should be checked next. */
     private static boolean checkCluster(CheckResult result, ParsedArgs args, StreamInfo info) {
         ClusterInfo cluster = info.cluster();
-        long expected = CheckRunner.threshold(args, info.config().metadata(), "peer-expect");
+        long expectedPeers = CheckRunner.threshold(args, info.config().metadata(), "peer-expect");
         if (cluster == null || info.config().numReplicas() <= 1) {
-            if (expected > 0) {
+            if (expectedPeers > 0) {
                 result.critical("Stream is not clustered");
             }
             return false;
@@ -86,8 +86,8 @@ final class AssetChecks {
             return false;
         }
         int peers = cluster.replicas().size() + 1;
-        if (peers != expected) {
-            result.critical("Expected " + expected + " replicas got " + peers);
+        if (peers != expectedPeers) {
+            result.critical("Expected " + expectedPeers + " replicas got " + peers);
             return false;
         }
         result.ok(peers + " peers");
@@ -98,19 +98,20 @@ final class AssetChecks {
         SortedMap<String, String> metadata = info.config().metadata();
         ClusterInfo cluster = info.cluster();
         List<PeerInfo> replicas = cluster == null ? List.of() : cluster.replicas();
-        long lag = CheckRunner.threshold(args, metadata, "peer-lag-critical");
-        double maxInactiveSeconds = CheckRunner.seconds(args, metadata, "peer-seen-critical");
+        long lagThreshold = CheckRunner.threshold(args, metadata, "peer-lag-critical");
+        double maxInactiveSeconds = CheckRunner.thresholdSeconds(args, metadata, "peer-seen-critical");
         long offline = replicas.stream().filter(PeerInfo::offline).count();
         if (offline > 0) {
             result.critical(offline + " replicas offline");
         }
-        if (lag > 0) {
-            long lagging = replicas.stream().filter(peer -> peer.lag() > lag).count();
+        if (lagThreshold > 0) {
+            long lagging =
+                    replicas.stream().filter(peer -> peer.lag() > lagThreshold).count();
             reportCount(result, lagging, " replicas lagged", "replicas are current");
         }
         if (maxInactiveSeconds > 0) {
             long inactive = replicas.stream()
-                    .filter(peer -> CheckRunner.seconds(peer.activeNanos()) > maxInactiveSeconds)
+                    .filter(peer -> CheckRunner.toSeconds(peer.activeNanos()) > maxInactiveSeconds)
                     .count();
             reportCount(result, inactive, " replicas inactive", "replicas are active");
         }
@@ -164,22 +165,22 @@ final class AssetChecks {
         List<StreamSourceInfo> sources = info.sources();
         long min = CheckRunner.threshold(args, metadata, "min-sources");
         long max = CheckRunner.threshold(args, metadata, "max-sources");
-        String count = sources.size() + " sources";
+        String countText = sources.size() + " sources";
         result.metric("sources", sources.size(), min, max, "", "Number of sources being consumed by this stream");
         if ((min > 0 && sources.size() < min) || (max > 0 && sources.size() > max)) {
-            result.critical(count);
+            result.critical(countText);
         } else {
-            result.ok(count);
+            result.ok(countText);
         }
-        long lag = CheckRunner.threshold(args, metadata, "lag-critical");
-        double maxInactiveSeconds = CheckRunner.seconds(args, metadata, "seen-critical");
-        if (lag > 0 || maxInactiveSeconds > 0) {
+        long lagThreshold = CheckRunner.threshold(args, metadata, "lag-critical");
+        double maxInactiveSeconds = CheckRunner.thresholdSeconds(args, metadata, "seen-critical");
+        if (lagThreshold > 0 || maxInactiveSeconds > 0) {
             long lagging = sources.stream()
-                    .filter(source -> lag > 0 && source.lag() >= lag)
+                    .filter(source -> lagThreshold > 0 && source.lag() >= lagThreshold)
                     .count();
             long inactive = sources.stream()
                     .filter(source ->
-                            maxInactiveSeconds > 0 && CheckRunner.seconds(source.activeNanos()) >= maxInactiveSeconds)
+                            maxInactiveSeconds > 0 && CheckRunner.toSeconds(source.activeNanos()) >= maxInactiveSeconds)
                     .count();
             result.metric(
                     "sources_lagged",
@@ -187,15 +188,16 @@ final class AssetChecks {
                     "",
                     "Number of sources that are behind more than the configured threshold");
             result.metric("sources_inactive", inactive, "", "Number of sources that are inactive");
-            reportCount(result, lagging, " sources are lagged", count + " current");
-            reportCount(result, inactive, " sources are inactive", count + " active");
+            reportCount(result, lagging, " sources are lagged", countText + " current");
+            reportCount(result, inactive, " sources are inactive", countText + " active");
         }
     }
 
     private static void checkMirror(CheckResult result, ParsedArgs args, StreamInfo info) {
-        long lag = CheckRunner.threshold(args, info.config().metadata(), "lag-critical");
-        double maxInactiveSeconds = CheckRunner.seconds(args, info.config().metadata(), "seen-critical");
-        if (lag <= 0 && maxInactiveSeconds <= 0) {
+        long lagThreshold = CheckRunner.threshold(args, info.config().metadata(), "lag-critical");
+        double maxInactiveSeconds =
+                CheckRunner.thresholdSeconds(args, info.config().metadata(), "seen-critical");
+        if (lagThreshold <= 0 && maxInactiveSeconds <= 0) {
             return;
         }
         StreamSourceInfo mirror = info.mirror();
@@ -203,17 +205,17 @@ final class AssetChecks {
             result.critical(info.config().mirror() == null ? "not mirrored" : "invalid state");
             return;
         }
-        double active = CheckRunner.seconds(mirror.activeNanos());
-        result.metric("lag", mirror.lag(), 0, lag, "", "Number of operations this peer is behind its origin");
+        double inactiveSeconds = CheckRunner.toSeconds(mirror.activeNanos());
+        result.metric("lag", mirror.lag(), 0, lagThreshold, "", "Number of operations this peer is behind its origin");
         result.metric(
                 "active",
-                active,
+                inactiveSeconds,
                 0,
                 maxInactiveSeconds,
                 "s",
                 "Indicates if this peer is active and catching up if lagged");
-        boolean lagging = lag > 0 && mirror.lag() >= lag;
-        boolean inactive = maxInactiveSeconds > 0 && active >= maxInactiveSeconds;
+        boolean lagging = lagThreshold > 0 && mirror.lag() >= lagThreshold;
+        boolean inactive = maxInactiveSeconds > 0 && inactiveSeconds >= maxInactiveSeconds;
         if (lagging) {
             result.critical("Mirror Lag " + mirror.lag());
         }
@@ -229,10 +231,10 @@ final class AssetChecks {
 
     /** Counts the streams by replica health and reports any unhealthy ones as critical. */
     static void checkReplicas(CheckResult result, ParsedArgs args, List<StreamInfo> streams) {
-        long lag = args.number("replica-lag-critical");
-        double maxInactiveSeconds = CheckRunner.seconds(args, "replica-seen-critical");
+        long lagThreshold = args.number("replica-lag-critical");
+        double maxInactiveSeconds = CheckRunner.flagSeconds(args, "replica-seen-critical");
         List<ReplicaHealth> states = streams.stream()
-                .flatMap(stream -> classifyStream(stream, lag, maxInactiveSeconds).stream())
+                .flatMap(stream -> classifyStream(stream, lagThreshold, maxInactiveSeconds).stream())
                 .toList();
         result.metric(
                 "replicas_ok",
@@ -253,9 +255,9 @@ final class AssetChecks {
                 "replicas_lagged",
                 Collections.frequency(states, ReplicaHealth.LAGGED),
                 0,
-                lag,
+                lagThreshold,
                 "",
-                "Streams with > " + lag + " lagged replicas");
+                "Streams with > " + lagThreshold + " lagged replicas");
         result.metric(
                 "replicas_not_seen",
                 Collections.frequency(states, ReplicaHealth.INACTIVE),
@@ -284,7 +286,7 @@ final class AssetChecks {
     }
 
     /** Returns one state for the whole stream, or one for each unhealthy replica. */
-    private static List<ReplicaHealth> classifyStream(StreamInfo stream, long lag, double maxInactiveSeconds) {
+    private static List<ReplicaHealth> classifyStream(StreamInfo stream, long lagThreshold, double maxInactiveSeconds) {
         ClusterInfo cluster = stream.cluster();
         if (stream.config().numReplicas() == 1) {
             return List.of(ReplicaHealth.HEALTHY);
@@ -299,20 +301,20 @@ final class AssetChecks {
             return List.of(ReplicaHealth.INCOMPLETE);
         }
         List<ReplicaHealth> unhealthy = cluster.replicas().stream()
-                .map(peer -> classifyPeer(peer, lag, maxInactiveSeconds))
+                .map(peer -> classifyPeer(peer, lagThreshold, maxInactiveSeconds))
                 .filter(state -> state != ReplicaHealth.HEALTHY)
                 .toList();
         return unhealthy.isEmpty() ? List.of(ReplicaHealth.HEALTHY) : unhealthy;
     }
 
-    private static ReplicaHealth classifyPeer(PeerInfo peer, long lag, double maxInactiveSeconds) {
+    private static ReplicaHealth classifyPeer(PeerInfo peer, long lagThreshold, double maxInactiveSeconds) {
         if (peer.offline()) {
             return ReplicaHealth.FAILED;
         }
-        if (maxInactiveSeconds > 0 && CheckRunner.seconds(peer.activeNanos()) > maxInactiveSeconds) {
+        if (maxInactiveSeconds > 0 && CheckRunner.toSeconds(peer.activeNanos()) > maxInactiveSeconds) {
             return ReplicaHealth.INACTIVE;
         }
-        return lag > 0 && peer.lag() > lag ? ReplicaHealth.LAGGED : ReplicaHealth.HEALTHY;
+        return lagThreshold > 0 && peer.lag() > lagThreshold ? ReplicaHealth.LAGGED : ReplicaHealth.HEALTHY;
     }
 
     // ---- consumer
@@ -325,48 +327,56 @@ final class AssetChecks {
             ConsumerInfo info = load(session, api -> api.consumerInfo(stream, name));
             Instant now = session.now();
             SortedMap<String, String> metadata = info.config().metadata();
-            long pending = CheckRunner.threshold(args, metadata, "outstanding-ack-critical");
-            long waiting = CheckRunner.threshold(args, metadata, "waiting-critical");
-            long unprocessed = CheckRunner.threshold(args, metadata, "unprocessed-critical");
-            long redelivered = CheckRunner.threshold(args, metadata, "redelivery-critical");
-            double delivery = CheckRunner.seconds(args, metadata, "last-delivery-critical");
-            double ack = CheckRunner.seconds(args, metadata, "last-ack-critical");
+            long ackPendingThreshold = CheckRunner.threshold(args, metadata, "outstanding-ack-critical");
+            long waitingThreshold = CheckRunner.threshold(args, metadata, "waiting-critical");
+            long unprocessedThreshold = CheckRunner.threshold(args, metadata, "unprocessed-critical");
+            long redeliveredThreshold = CheckRunner.threshold(args, metadata, "redelivery-critical");
+            double maxDeliveryAgeSeconds = CheckRunner.thresholdSeconds(args, metadata, "last-delivery-critical");
+            double maxAckAgeSeconds = CheckRunner.thresholdSeconds(args, metadata, "last-ack-critical");
             result.metric(
                     "ack_pending",
                     info.numAckPending(),
                     0,
-                    pending,
+                    ackPendingThreshold,
                     "",
                     "The number of messages waiting to be Acknowledged");
-            result.metric("pull_waiting", info.numWaiting(), 0, waiting, "", "The number of waiting Pull requests");
+            result.metric(
+                    "pull_waiting", info.numWaiting(), 0, waitingThreshold, "", "The number of waiting Pull requests");
             result.metric(
                     "pending",
                     info.numPending(),
                     0,
-                    unprocessed,
+                    unprocessedThreshold,
                     "",
                     "The number of messages that have not yet been consumed");
             result.metric(
                     "redelivered",
                     info.numRedelivered(),
                     0,
-                    redelivered,
+                    redeliveredThreshold,
                     "",
                     "The number of messages currently being redelivered");
-            addAgeMetric(result, "last_delivery", info.delivered().lastActive(), now, delivery, "delivered");
-            addAgeMetric(result, "last_ack", info.ackFloor().lastActive(), now, ack, "acknowledged");
-            checkUpperBound(result, pending, "Ack Pending: ", info.numAckPending());
-            checkUpperBound(result, waiting, "Waiting Pulls: ", info.numWaiting());
-            checkUpperBound(result, unprocessed, "Unprocessed Messages: ", info.numPending());
-            checkUpperBound(result, redelivered, "Redelivered: ", info.numRedelivered());
+            addAgeMetric(
+                    result, "last_delivery", info.delivered().lastActive(), now, maxDeliveryAgeSeconds, "delivered");
+            addAgeMetric(result, "last_ack", info.ackFloor().lastActive(), now, maxAckAgeSeconds, "acknowledged");
+            checkUpperBound(result, ackPendingThreshold, "Ack Pending: ", info.numAckPending());
+            checkUpperBound(result, waitingThreshold, "Waiting Pulls: ", info.numWaiting());
+            checkUpperBound(result, unprocessedThreshold, "Unprocessed Messages: ", info.numPending());
+            checkUpperBound(result, redeliveredThreshold, "Redelivered: ", info.numRedelivered());
             checkRecency(
                     result,
-                    delivery,
+                    maxDeliveryAgeSeconds,
                     "Last delivery ",
                     "No deliveries",
                     info.delivered().lastActive(),
                     now);
-            checkRecency(result, ack, "Last ack ", "No acks", info.ackFloor().lastActive(), now);
+            checkRecency(
+                    result,
+                    maxAckAgeSeconds,
+                    "Last ack ",
+                    "No acks",
+                    info.ackFloor().lastActive(),
+                    now);
             if (args.isTrue("pinned")) {
                 result.critical("Not pinned client priority mode");
             }
@@ -374,9 +384,10 @@ final class AssetChecks {
     }
 
     private static void addAgeMetric(
-            CheckResult result, String metric, Instant last, Instant now, double critical, String verb) {
-        if (!ApiTime.isZero(last)) {
-            double seconds = CheckRunner.seconds(Duration.between(last, now).toNanos());
+            CheckResult result, String metric, Instant lastActive, Instant now, double critical, String verb) {
+        if (!ApiTime.isZero(lastActive)) {
+            double seconds =
+                    CheckRunner.toSeconds(Duration.between(lastActive, now).toNanos());
             result.metric(metric, seconds, 0, critical, "s", "Seconds since the last message was " + verb);
         }
     }
@@ -390,19 +401,19 @@ final class AssetChecks {
     }
 
     private static void checkRecency(
-            CheckResult result, double critical, String label, String neverMessage, Instant last, Instant now) {
+            CheckResult result, double critical, String label, String neverMessage, Instant lastActive, Instant now) {
         if (critical <= 0) {
             return;
         }
-        if (ApiTime.isZero(last)) {
+        if (ApiTime.isZero(lastActive)) {
             result.critical(neverMessage);
             return;
         }
-        long age = Duration.between(last, now).toNanos();
-        if (CheckRunner.seconds(age) >= critical) {
+        long age = Duration.between(lastActive, now).toNanos();
+        if (CheckRunner.toSeconds(age) >= critical) {
             result.critical(label + DurationStrings.format(age) + " ago");
         } else {
-            result.ok(label + last);
+            result.ok(label + lastActive);
         }
     }
 
@@ -425,8 +436,8 @@ final class AssetChecks {
             String body = message.data().text();
             Instant time = args.isTrue("body-timestamp") ? parseTimestamp(body) : message.time();
             double age = Math.round(Duration.between(time, session.now()).toNanos() / 1e6) / 1e3;
-            double warning = CheckRunner.seconds(args, "age-warn");
-            double critical = CheckRunner.seconds(args, "age-critical");
+            double warning = CheckRunner.flagSeconds(args, "age-warn");
+            double critical = CheckRunner.flagSeconds(args, "age-critical");
             result.metric("age", age, warning, critical, "s", "The age of the message");
             result.metric("size", message.data().size(), "B", "The size of the message");
             if (critical > 0 && age > critical) {

@@ -155,25 +155,25 @@ final class CheckResult {
     /** Formats the metrics and the status code as gauges, sorted by name. */
     private String formatPrometheus(String prefix) {
         TreeMap<String, String> gauges = new TreeMap<>();
-        String item = "{item=\"" + name.replace('"', '.') + "\"";
+        String itemLabel = "{item=\"" + name.replace('"', '.') + "\"";
         for (Metric metric : metrics) {
             String help = metric.help().isEmpty() ? "Data about the NATS CLI check " + suite : metric.help();
             gauges.put(
                     prefix + metric.name(),
-                    gauge(prefix + metric.name(), help, item + "} " + formatGoFloat(metric.value())));
+                    gauge(prefix + metric.name(), help, itemLabel + "} " + formatGoFloat(metric.value())));
         }
-        String code = prefix + "status_code";
+        String statusMetric = prefix + "status_code";
         gauges.put(
-                code,
+                statusMetric,
                 gauge(
-                        code,
+                        statusMetric,
                         "Nagios compatible status code for " + suite,
-                        item + ",status=\"" + status() + "\"} " + exitCode()));
+                        itemLabel + ",status=\"" + status() + "\"} " + exitCode()));
         return String.join("", gauges.values());
     }
 
-    private static String gauge(String name, String help, String value) {
-        return "# HELP " + name + " " + help + "\n# TYPE " + name + " gauge\n" + name + value + "\n";
+    private static String gauge(String name, String help, String labelsAndValue) {
+        return "# HELP " + name + " " + help + "\n# TYPE " + name + " gauge\n" + name + labelsAndValue + "\n";
     }
 
     /**

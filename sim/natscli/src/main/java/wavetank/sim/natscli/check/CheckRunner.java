@@ -59,21 +59,21 @@ final class CheckRunner {
     }
 
     /** Returns a threshold in seconds from the metadata of the stream or consumer, else from the flag. */
-    static double seconds(ParsedArgs args, SortedMap<String, String> metadata, String name) {
+    static double thresholdSeconds(ParsedArgs args, SortedMap<String, String> metadata, String name) {
         String override = metadata.getOrDefault(METADATA_PREFIX + name, "");
         try {
-            return override.isEmpty() ? seconds(args, name) : seconds(FiskDurations.parse(override));
+            return override.isEmpty() ? flagSeconds(args, name) : toSeconds(FiskDurations.parse(override));
         } catch (FiskDurations.InvalidDurationException e) {
-            return seconds(args, name);
+            return flagSeconds(args, name);
         }
     }
 
     /** Returns a duration flag in seconds. */
-    static double seconds(ParsedArgs args, String name) {
+    static double flagSeconds(ParsedArgs args, String name) {
         return args.durationNanos(name) / NANOS_PER_SECOND;
     }
 
-    static double seconds(long nanos) {
+    static double toSeconds(long nanos) {
         return nanos / NANOS_PER_SECOND;
     }
 

@@ -20,13 +20,13 @@ final class KvCheck {
             KvBucket bucket = openBucket(session, name);
             result.ok("bucket " + name);
             StreamInfo stream = bucket.natsGo().streamInfo(KvBucket.streamName(name));
-            long stored = stream.state().messages();
+            long valueCount = stream.state().messages();
             long warn = args.number("values-warn");
             long critical = args.number("values-critical");
-            checkValueCount(result, stored, warn, critical);
+            checkValueCount(result, valueCount, warn, critical);
             result.metric(
                     "values",
-                    stored,
+                    valueCount,
                     Math.max(0, warn),
                     Math.max(0, critical),
                     "",
@@ -58,15 +58,15 @@ final class KvCheck {
     /**
      * Checks the value count. The thresholds are lower bounds if {@code critical < warn}; a negative one is disabled.
      */
-    private static void checkValueCount(CheckResult result, long stored, long warn, long critical) {
-        String text = stored + " values";
+    private static void checkValueCount(CheckResult result, long valueCount, long warn, long critical) {
+        String text = valueCount + " values";
         boolean lowerBound = critical < warn;
         if (warn < 0 && critical < 0) {
             return;
         }
-        if (critical >= 0 && (lowerBound ? stored <= critical : stored >= critical)) {
+        if (critical >= 0 && (lowerBound ? valueCount <= critical : valueCount >= critical)) {
             result.critical(text);
-        } else if (warn >= 0 && (lowerBound ? stored <= warn : stored >= warn)) {
+        } else if (warn >= 0 && (lowerBound ? valueCount <= warn : valueCount >= warn)) {
             result.warn(text);
         } else {
             result.ok(text);

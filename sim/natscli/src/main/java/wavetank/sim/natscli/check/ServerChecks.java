@@ -34,15 +34,16 @@ final class ServerChecks {
         return CheckRunner.run(session, "connections", "Connection", result -> {
             CliConnection connection = connect(session);
             ParsedArgs args = session.args();
-            String url = "connected to " + connection.info().url();
-            double rtt = CheckRunner.seconds(connection.ping() * NANOS_PER_MICRO);
+            String connectedMessage = "connected to " + connection.info().url();
+            double rtt = CheckRunner.toSeconds(connection.ping() * NANOS_PER_MICRO);
             addTimeMetric(result, args, "connect", "connect_time", rtt, "Time taken to connect to NATS");
-            result.ok(url + " in " + CheckRunner.formatSeconds(rtt));
+            result.ok(connectedMessage + " in " + CheckRunner.formatSeconds(rtt));
             addTimeMetric(result, args, "rtt", "rtt", rtt, "The round-trip-time of the connection");
             result.ok("rtt time " + CheckRunner.formatSeconds(rtt));
-            double echo = CheckRunner.seconds(measureEchoMicros(session, connection) * NANOS_PER_MICRO);
-            addTimeMetric(result, args, "req", "request_time", echo, "Time taken for a full Request-Reply operation");
-            result.ok("round trip took " + Humanize.fixed(echo, 6) + "s");
+            double echoSeconds = CheckRunner.toSeconds(measureEchoMicros(session, connection) * NANOS_PER_MICRO);
+            addTimeMetric(
+                    result, args, "req", "request_time", echoSeconds, "Time taken for a full Request-Reply operation");
+            result.ok("round trip took " + Humanize.fixed(echoSeconds, 6) + "s");
         });
     }
 
@@ -59,8 +60,8 @@ final class ServerChecks {
         result.metric(
                 metric,
                 seconds,
-                CheckRunner.seconds(args, flag + "-warn"),
-                CheckRunner.seconds(args, flag + "-critical"),
+                CheckRunner.flagSeconds(args, flag + "-warn"),
+                CheckRunner.flagSeconds(args, flag + "-critical"),
                 "s",
                 help);
     }
@@ -91,8 +92,8 @@ final class ServerChecks {
                     args.string("subject"), headers, Payload.of(args.string("payload")), session.timeoutMicros());
             double elapsedSeconds =
                     Math.round(Duration.between(start, connection.now()).toNanos() / 1e6) / 1e3;
-            double warning = CheckRunner.seconds(args, "response-warn");
-            double critical = CheckRunner.seconds(args, "response-critical");
+            double warning = CheckRunner.flagSeconds(args, "response-warn");
+            double critical = CheckRunner.flagSeconds(args, "response-critical");
             result.metric("time", elapsedSeconds, warning, critical, "s", "How long the request took");
             if (!(outcome instanceof CliConnection.RequestResult.Success success)) {
                 CommandException reason = outcome instanceof CliConnection.RequestResult.NoResponders
@@ -140,34 +141,36 @@ final class ServerChecks {
 
     private static void checkMetaPeers(CheckResult result, ParsedArgs args, String leader, List<PeerInfo> replicas) {
         int peers = replicas.size() + 1;
-        long expected = args.number("expect");
-        long lag = args.number("lag-critical");
-        double maxInactiveSeconds = CheckRunner.seconds(args, "seen-critical");
-        result.metric("peers", peers, expected, expected, "", "Configured RAFT peers");
-        if (expected > 0 && peers != expected) {
-            result.critical(peers + " peers of expected " + expected);
+        long expectedPeers = args.number("expect");
+        long lagThreshold = args.number("lag-critical");
+        double maxInactiveSeconds = CheckRunner.flagSeconds(args, "seen-critical");
+        result.metric("peers", peers, expectedPeers, expectedPeers, "", "Configured RAFT peers");
+        if (expectedPeers > 0 && peers != expectedPeers) {
+            result.critical(peers + " peers of expected " + expectedPeers);
         }
         long notCurrent = replicas.stream().filter(peer -> !peer.current()).count();
         long inactive = replicas.stream()
-                .filter(peer -> maxInactiveSeconds > 0 && CheckRunner.seconds(peer.activeNanos()) > maxInactiveSeconds)
+                .filter(peer ->
+                        maxInactiveSeconds > 0 && CheckRunner.toSeconds(peer.activeNanos()) > maxInactiveSeconds)
                 .count();
         long offline = replicas.stream().filter(PeerInfo::offline).count();
-        long lagging =
-                replicas.stream().filter(peer -> lag > 0 && peer.lag() > lag).count();
+        long lagging = replicas.stream()
+                .filter(peer -> lagThreshold > 0 && peer.lag() > lagThreshold)
+                .count();
         result.metric("peer_offline", offline, "", "Offline RAFT peers");
         result.metric("peer_not_current", notCurrent, "", "RAFT peers that are not current");
         result.metric("peer_inactive", inactive, "", "Inactive RAFT peers");
         result.metric("peer_lagged", lagging, "", "RAFT peers that are lagged more than configured threshold");
-        criticalIf(result, notCurrent, " not current");
-        criticalIf(result, inactive, " inactive more than " + CheckRunner.formatSeconds(maxInactiveSeconds));
-        criticalIf(result, offline, " offline");
-        criticalIf(result, lagging, " lagged more than " + lag + " ops");
+        reportCriticalIfAny(result, notCurrent, " not current");
+        reportCriticalIfAny(result, inactive, " inactive more than " + CheckRunner.formatSeconds(maxInactiveSeconds));
+        reportCriticalIfAny(result, offline, " offline");
+        reportCriticalIfAny(result, lagging, " lagged more than " + lagThreshold + " ops");
         if (result.isOk()) {
             result.ok(peers + " peers led by " + leader);
         }
     }
 
-    private static void criticalIf(CheckResult result, long count, String suffix) {
+    private static void reportCriticalIfAny(CheckResult result, long count, String suffix) {
         if (count > 0) {
             result.critical(count + suffix);
         }
@@ -182,10 +185,10 @@ final class ServerChecks {
             JsmClient api = new JsmClient(session);
             try {
                 AccountInfo account = api.accountInfo();
-                long memory = account.limits().maxMemory();
-                long storage = account.limits().maxStorage();
-                checkUsage(result, args, "memory", "mem", "B", memory, account.memory());
-                checkUsage(result, args, "storage", "store", "B", storage, account.storage());
+                long memoryLimit = account.limits().maxMemory();
+                long storageLimit = account.limits().maxStorage();
+                checkUsage(result, args, "memory", "mem", "B", memoryLimit, account.memory());
+                checkUsage(result, args, "storage", "store", "B", storageLimit, account.storage());
                 checkUsage(
                         result, args, "streams", "streams", "", account.limits().maxStreams(), account.streams());
                 checkUsage(
@@ -281,9 +284,9 @@ final class ServerChecks {
         }
         result.metric(
                 "uptime",
-                CheckRunner.seconds(uptime.toNanos()),
-                CheckRunner.seconds(warning),
-                CheckRunner.seconds(critical),
+                CheckRunner.toSeconds(uptime.toNanos()),
+                CheckRunner.toSeconds(warning),
+                CheckRunner.toSeconds(critical),
                 "s",
                 "NATS Server uptime in seconds");
     }

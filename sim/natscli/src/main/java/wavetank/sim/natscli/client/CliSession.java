@@ -41,7 +41,7 @@ public final class CliSession {
         this.environment = environment;
         this.args = args;
         this.useSystemAccount = useSystemAccount;
-        io.prompter().setTheme(PromptTheme.of(style(), scheme(), args.string("context")));
+        io.prompter().setTheme(PromptTheme.of(style(), colorScheme(), args.string("context")));
     }
 
     public ParsedArgs args() {
@@ -101,10 +101,10 @@ public final class CliSession {
         TableFormat format = environment.getenv("LLMFORMAT").isEmpty()
                 ? TableFormat.forName(environment.getenv("NATS_TABLE_FORMAT"))
                 : TableFormat.MARKDOWN;
-        return new ReportContext(style(), zone(), io.terminalWidth(), io.color(), scheme(), format);
+        return new ReportContext(style(), zone(), io.terminalWidth(), io.color(), colorScheme(), format);
     }
 
-    private ColorScheme scheme() {
+    private ColorScheme colorScheme() {
         return ColorScheme.forName(args.string("colors")).orElse(ColorScheme.ROUNDED);
     }
 

@@ -18,15 +18,15 @@ public record DeliveryMetadata(
         if (!reply.startsWith("$JS.ACK.") || tokens.size() < SHORT_FORM_TOKENS) {
             return null;
         }
-        int first = tokens.size() == SHORT_FORM_TOKENS ? 4 : 6;
+        int deliveryCountIndex = tokens.size() == SHORT_FORM_TOKENS ? 4 : 6;
         try {
             return new DeliveryMetadata(
-                    tokens.get(first - 2),
-                    Long.parseLong(tokens.get(first)),
-                    Long.parseLong(tokens.get(first + 1)),
-                    Long.parseLong(tokens.get(first + 2)),
-                    Instant.EPOCH.plusNanos(Long.parseLong(tokens.get(first + 3))),
-                    Long.parseLong(tokens.get(first + 4)));
+                    tokens.get(deliveryCountIndex - 2),
+                    Long.parseLong(tokens.get(deliveryCountIndex)),
+                    Long.parseLong(tokens.get(deliveryCountIndex + 1)),
+                    Long.parseLong(tokens.get(deliveryCountIndex + 2)),
+                    Instant.EPOCH.plusNanos(Long.parseLong(tokens.get(deliveryCountIndex + 3))),
+                    Long.parseLong(tokens.get(deliveryCountIndex + 4)));
         } catch (NumberFormatException e) {
             return null;
         }

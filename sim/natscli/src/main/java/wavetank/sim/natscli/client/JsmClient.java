@@ -102,7 +102,7 @@ public final class JsmClient {
         List<StreamInfo> streams = new ArrayList<>();
         List<String> missing = new ArrayList<>();
         NavigableMap<String, String> offline = new TreeMap<>();
-        Page last = fetchAllPages(offset -> new ApiRequest.StreamPage(offset, subject), "STREAM.LIST", response -> {
+        Page lastPage = fetchAllPages(offset -> new ApiRequest.StreamPage(offset, subject), "STREAM.LIST", response -> {
             ApiResponse.StreamList page = expect(response, ApiResponse.StreamList.class);
             page.streams().stream()
                     .sorted(Comparator.comparing(s -> s.config().name()))
@@ -112,7 +112,7 @@ public final class JsmClient {
             return page.page();
         });
         missing.removeIf(offline::containsKey);
-        return new ApiResponse.StreamList(last, streams, missing, offline);
+        return new ApiResponse.StreamList(lastPage, streams, missing, offline);
     }
 
     public StreamInfo createStream(StreamConfig config) throws CommandException {
@@ -206,7 +206,7 @@ public final class JsmClient {
         List<ConsumerInfo> consumers = new ArrayList<>();
         List<String> missing = new ArrayList<>();
         NavigableMap<String, String> offline = new TreeMap<>();
-        Page last = fetchAllPages(ApiRequest.ConsumerPage::new, "CONSUMER.LIST." + stream, response -> {
+        Page lastPage = fetchAllPages(ApiRequest.ConsumerPage::new, "CONSUMER.LIST." + stream, response -> {
             ApiResponse.ConsumerList page = expect(response, ApiResponse.ConsumerList.class);
             consumers.addAll(page.consumers());
             missing.addAll(page.missing());
@@ -215,7 +215,7 @@ public final class JsmClient {
         });
         consumers.sort(Comparator.comparing(ConsumerInfo::name));
         missing.removeIf(offline::containsKey);
-        return new ApiResponse.ConsumerList(last, consumers, missing, offline);
+        return new ApiResponse.ConsumerList(lastPage, consumers, missing, offline);
     }
 
     public ConsumerInfo createConsumer(String stream, ConsumerConfig config) throws CommandException {

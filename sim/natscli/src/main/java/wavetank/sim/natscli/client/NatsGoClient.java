@@ -44,7 +44,7 @@ public final class NatsGoClient {
     }
 
     /** Requests the account information, as nats.go does before it creates or updates a stream. */
-    public void checkAccount() throws CommandException {
+    public void requestAccountInfo() throws CommandException {
         expect(call("INFO", Payload.EMPTY), ApiResponse.Account.class);
     }
 

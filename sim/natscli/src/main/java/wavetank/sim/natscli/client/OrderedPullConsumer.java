@@ -21,8 +21,8 @@ public final class OrderedPullConsumer {
     private final JsmClient api;
     private final String stream;
     private final Consumer<CliConnection.Message> listener;
-    private final String name;
-    private int serial = 1;
+    private final String namePrefix;
+    private int generation = 1;
     private long lastStreamSeq;
     private boolean caughtUp;
     private PullSubscription subscription;
@@ -35,13 +35,13 @@ public final class OrderedPullConsumer {
         this.api = api;
         this.stream = stream;
         this.listener = listener;
-        this.name = session.uniqueId(NAME_LENGTH);
+        this.namePrefix = session.uniqueId(NAME_LENGTH);
         this.subscription = newSubscription();
     }
 
     public void start() throws CommandException {
         caughtUp = new NatsGoClient(session, api)
-                        .createConsumer(stream, name(), config(), "")
+                        .createConsumer(stream, consumerName(), config(), "")
                         .numPending()
                 == 0;
         subscription.start();
@@ -52,17 +52,18 @@ public final class OrderedPullConsumer {
         return caughtUp;
     }
 
-    private String name() {
-        return name + "_" + serial;
+    private String consumerName() {
+        return namePrefix + "_" + generation;
     }
 
     private PullSubscription newSubscription() {
-        return new PullSubscription(session, api, stream, name(), this::onMessage).onHeartbeatsMissed(this::restart);
+        return new PullSubscription(session, api, stream, consumerName(), this::onMessage)
+                .onHeartbeatsMissed(this::restart);
     }
 
     private ConsumerConfig config() {
         ConsumerConfigBuilder config = ConsumerConfig.builder()
-                .name(name())
+                .name(consumerName())
                 .inactiveThresholdNanos(INACTIVE_THRESHOLD_NANOS)
                 .numReplicas(1)
                 .memStorage(true);
@@ -90,7 +91,7 @@ public final class OrderedPullConsumer {
         PullSubscription previous = subscription;
         Runnable unsubscribePrevious = unsubscribeCreateResponse;
         cancelRetry.run();
-        serial++;
+        generation++;
         PullSubscription next = newSubscription();
         subscription = next;
         String inbox = session.newInbox();
@@ -102,7 +103,7 @@ public final class OrderedPullConsumer {
         });
         previous.stop();
         unsubscribePrevious.run();
-        String subject = api.apiSubject("CONSUMER.CREATE." + stream + "." + name());
+        String subject = api.apiSubject("CONSUMER.CREATE." + stream + "." + consumerName());
         session.requireConnection()
                 .publish(subject, inbox, Headers.NONE, RequestWriter.natsGoConsumerCreate(stream, config(), ""));
     }

@@ -31,8 +31,8 @@ public final class OrderedPushConsumer {
             this(stream, subject, deliverPolicy, 0, false);
         }
 
-        public WatchOptions startingAt(long first) {
-            return new WatchOptions(stream, subject, DeliverPolicy.BY_START_SEQUENCE, first, headersOnly);
+        public WatchOptions startingAt(long firstSequence) {
+            return new WatchOptions(stream, subject, DeliverPolicy.BY_START_SEQUENCE, firstSequence, headersOnly);
         }
 
         public WatchOptions withoutBodies() {
@@ -113,12 +113,12 @@ public final class OrderedPushConsumer {
     }
 
     private void catchUp() {
-        long before;
+        long streamSeqBeforeWait;
         do {
-            before = lastStreamSeq;
+            streamSeqBeforeWait = lastStreamSeq;
             session.requireConnection()
                     .await(() -> caughtUp, Math.max(session.timeoutMicros(), 2 * IDLE_TIMEOUT_MICROS));
-        } while (!caughtUp && lastStreamSeq > before);
+        } while (!caughtUp && lastStreamSeq > streamSeqBeforeWait);
     }
 
     private ConsumerConfig config(WatchOptions watchOptions) {
@@ -187,18 +187,18 @@ public final class OrderedPushConsumer {
     private void restart() {
         cancelWatchdog.run();
         Runnable unsubscribePrevious = unsubscribe;
-        String replaced = consumer;
+        String previousConsumer = consumer;
         consumer = session.uniqueId(NAME_LENGTH);
         inbox = session.newInbox();
         lastConsumerSeq = 0;
         unsubscribe = session.requireConnection().subscribe(inbox, "", this::onMessage);
         // Unsubscribe only now, because the connection closes with its last subscription.
         unsubscribePrevious.run();
-        String create = "CONSUMER.CREATE." + options.stream() + "." + consumer + "." + options.subject();
-        WatchOptions remaining = lastStreamSeq == 0 ? options : options.startingAt(lastStreamSeq + 1);
+        String createEndpoint = "CONSUMER.CREATE." + options.stream() + "." + consumer + "." + options.subject();
+        WatchOptions resumeOptions = lastStreamSeq == 0 ? options : options.startingAt(lastStreamSeq + 1);
         natsGo.sendWithoutWaiting(
-                create, RequestWriter.natsGoLegacyConsumerCreate(options.stream(), config(remaining)));
-        natsGo.sendWithoutWaiting("CONSUMER.DELETE." + options.stream() + "." + replaced, Payload.EMPTY);
+                createEndpoint, RequestWriter.natsGoLegacyConsumerCreate(options.stream(), config(resumeOptions)));
+        natsGo.sendWithoutWaiting("CONSUMER.DELETE." + options.stream() + "." + previousConsumer, Payload.EMPTY);
         scheduleWatchdog();
     }
 }

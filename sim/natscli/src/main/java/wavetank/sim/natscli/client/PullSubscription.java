@@ -26,7 +26,7 @@ public final class PullSubscription {
     private Runnable unsubscribe = () -> {};
     private Runnable cancelWatchdog = () -> {};
     private boolean sawActivity;
-    private int outstanding;
+    private int outstandingMessages;
     private Runnable onHeartbeatsMissed = this::restartPull;
 
     public PullSubscription(
@@ -60,15 +60,16 @@ public final class PullSubscription {
 
     /** Abandons the outstanding pull requests and requests a full batch. */
     public void restartPull() {
-        outstanding = 0;
+        outstandingMessages = 0;
         sendPullRequest();
     }
 
     private void sendPullRequest() {
         long expiresNanos = EXPIRES_MICROS * Micros.NANOS_PER_MICRO;
         long heartbeatNanos = HEARTBEAT_MICROS * Micros.NANOS_PER_MICRO;
-        ApiRequest request = new ApiRequest.Next(BATCH_SIZE - outstanding, expiresNanos, false, 0, heartbeatNanos);
-        outstanding = BATCH_SIZE;
+        ApiRequest request =
+                new ApiRequest.Next(BATCH_SIZE - outstandingMessages, expiresNanos, false, 0, heartbeatNanos);
+        outstandingMessages = BATCH_SIZE;
         session.requireConnection().publish(subject, inbox, Headers.NONE, RequestWriter.write(request));
     }
 
@@ -91,14 +92,15 @@ public final class PullSubscription {
             return;
         }
         if (status.isEmpty()) {
-            outstanding--;
+            outstandingMessages--;
             listener.accept(message);
         } else if (!status.equals("100")) {
             String unfulfilled = message.headers().get("Nats-Pending-Messages");
-            outstanding =
-                    unfulfilled.matches("\\d{1,9}") ? Math.max(0, outstanding - Integer.parseInt(unfulfilled)) : 0;
+            outstandingMessages = unfulfilled.matches("\\d{1,9}")
+                    ? Math.max(0, outstandingMessages - Integer.parseInt(unfulfilled))
+                    : 0;
         }
-        if (outstanding <= BATCH_SIZE / 2) {
+        if (outstandingMessages <= BATCH_SIZE / 2) {
             sendPullRequest();
         }
     }

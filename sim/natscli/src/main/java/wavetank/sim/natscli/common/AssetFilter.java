@@ -61,16 +61,16 @@ public final class AssetFilter<T> {
 
     // ---- flags shared by streams and consumers
 
-    public void addCreatedFilter(Function<T, Instant> time) throws CommandException {
+    public void addCreatedFilter(Function<T, Instant> creationTime) throws CommandException {
         if (!args.string("created").isEmpty()) {
             Duration age = Duration.ofNanos(FilterFlags.parseDuration(args, "created"));
-            addInvertible(asset -> time.apply(asset).plus(age).isBefore(now));
+            addInvertible(asset -> creationTime.apply(asset).plus(age).isBefore(now));
         }
     }
 
-    public void addReplicasFilter(ToIntFunction<T> number) {
+    public void addReplicasFilter(ToIntFunction<T> replicaCount) {
         if (args.number("replicas") > 0) {
-            add(asset -> FilterFlags.isAtMost(number.applyAsInt(asset), args.number("replicas"), invert));
+            add(asset -> FilterFlags.matchesMaximum(replicaCount.applyAsInt(asset), args.number("replicas"), invert));
         }
     }
 

@@ -228,7 +228,7 @@ public final class ExpressionBindings {
             .field("seq", "Seq", ServerInfo::seq)
             .field("time", "Time", ServerInfo::time);
 
-    private static final StructSchema<ConnectionList.Entry> ENTRY = new StructSchema<ConnectionList.Entry>(
+    private static final StructSchema<ConnectionList.Entry> CONNECTION = new StructSchema<ConnectionList.Entry>(
                     "*server.ConnInfo")
             .field("cid", "Cid", ConnectionList.Entry::cid)
             .field("kind", "Kind", ConnectionList.Entry::kind)
@@ -288,8 +288,8 @@ public final class ExpressionBindings {
         Map<String, Object> bindings = new LinkedHashMap<>();
         bindings.put("server", SERVER.toMap(connection.server()));
         bindings.put("Server", SERVER.toStruct(connection.server()));
-        bindings.put("conn", ENTRY.toMap(connection.connection()));
-        bindings.put("Conn", ENTRY.toStruct(connection.connection()));
+        bindings.put("conn", CONNECTION.toMap(connection.connection()));
+        bindings.put("Conn", CONNECTION.toStruct(connection.connection()));
         bindings.put("conns", bindings.get("conn"));
         bindings.put("Conns", bindings.get("Conn"));
         return bindings;

@@ -29,7 +29,7 @@ public final class FilterFlags {
     }
 
     /** Returns whether {@code value <= limit} or, if inverted, {@code value >= limit}. */
-    public static boolean isAtMost(long value, long limit, boolean invert) {
+    public static boolean matchesMaximum(long value, long limit, boolean invert) {
         return invert ? value >= limit : value <= limit;
     }
 
@@ -37,7 +37,7 @@ public final class FilterFlags {
      * Returns whether {@code 0 < value < limit} or, if inverted, {@code value > limit}. A limit of 0 matches
      * everything.
      */
-    public static boolean isFewerThan(long value, long limit, boolean invert) {
+    public static boolean matchesFewerThan(long value, long limit, boolean invert) {
         return limit == 0 || (invert ? value > limit : value > 0 && value < limit);
     }
 }

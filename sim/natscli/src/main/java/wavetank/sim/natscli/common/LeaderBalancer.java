@@ -42,7 +42,7 @@ public final class LeaderBalancer {
          * Number of entities that the server leads above (positive) or below (negative) the fair share. The log lines
          * call it the offset.
          */
-        int offset;
+        int leaderSurplus;
 
         Server(String name) {
             this.name = name;
@@ -52,7 +52,7 @@ public final class LeaderBalancer {
     private final CliSession session;
     private final String kind;
     private final StepDown stepDown;
-    private int failures;
+    private int consecutiveFailures;
 
     /**
      * Creates a balancer.
@@ -84,20 +84,21 @@ public final class LeaderBalancer {
 
     private int balance(String cluster, List<Entity> entities) throws CommandException {
         List<Server> servers = serversOf(entities);
-        int led = servers.stream().mapToInt(server -> server.ledEntities.size()).sum();
-        int fairShare = led == 0 ? 0 : fairShare(led, servers.size());
+        int leaderCount =
+                servers.stream().mapToInt(server -> server.ledEntities.size()).sum();
+        int fairShare = leaderCount == 0 ? 0 : fairShare(leaderCount, servers.size());
         session.log("Found cluster " + cluster + " with a balanced distribution of " + fairShare);
         session.log("Cluster " + cluster + " has " + servers.size() + " available peers");
         for (Server server : servers) {
-            server.offset = server.ledEntities.size() - fairShare;
+            server.leaderSurplus = server.ledEntities.size() - fairShare;
             session.log("Nats server '" + server.name + "' is the lead of " + server.ledEntities.size()
-                    + " entities with a offset of " + server.offset);
+                    + " entities with a offset of " + server.leaderSurplus);
         }
         session.log("");
         int moved = 0;
         for (int round = 0; round < ROUNDS; round++) {
             for (Server server : servers) {
-                moved += server.offset > 0 ? moveLeadersFrom(server, servers, cluster) : 0;
+                moved += server.leaderSurplus > 0 ? moveLeadersFrom(server, servers, cluster) : 0;
             }
         }
         return moved;
@@ -114,12 +115,12 @@ public final class LeaderBalancer {
         List<Server> servers = new ArrayList<>();
         for (String name : session.inTieBreakOrder(List.copyOf(names))) {
             Server server = new Server(name);
-            List<String> led = entities.stream()
+            List<String> ledNames = entities.stream()
                     .filter(e -> e.cluster().leader().equals(name))
                     .map(Entity::name)
                     .sorted()
                     .toList();
-            session.inTieBreakOrder(led).forEach(asset -> server.ledEntities.add(findByName(entities, asset)));
+            session.inTieBreakOrder(ledNames).forEach(asset -> server.ledEntities.add(findByName(entities, asset)));
             servers.add(server);
         }
         return servers;
@@ -142,19 +143,19 @@ public final class LeaderBalancer {
      * without an eligible target, which still reduces the server's surplus.
      */
     private int moveLeadersFrom(Server server, List<Server> servers, String cluster) throws CommandException {
-        session.log("Rebalancing server '" + server.name + "' with offset of " + server.offset);
+        session.log("Rebalancing server '" + server.name + "' with offset of " + server.leaderSurplus);
         int moved = 0;
-        while (server.offset > 0 && !server.ledEntities.isEmpty()) {
+        while (server.leaderSurplus > 0 && !server.ledEntities.isEmpty()) {
             Entity entity = server.ledEntities.remove(0);
             session.log("Moving " + entity.name() + " to available server in cluster " + cluster);
             List<Server> targets = eligibleTargets(entity, servers);
             if (targets.isEmpty()) {
-                server.offset--;
+                server.leaderSurplus--;
                 break;
             }
             if (move(entity, server, targets.get(0), cluster)) {
-                server.offset--;
-                targets.get(0).offset++;
+                server.leaderSurplus--;
+                targets.get(0).leaderSurplus++;
                 moved++;
             }
         }
@@ -166,8 +167,8 @@ public final class LeaderBalancer {
         List<String> peers =
                 entity.cluster().replicas().stream().map(PeerInfo::name).toList();
         return servers.stream()
-                .filter(s -> s.offset < 0 && peers.contains(s.name))
-                .sorted(Comparator.comparingInt(s -> s.offset))
+                .filter(s -> s.leaderSurplus < 0 && peers.contains(s.name))
+                .sorted(Comparator.comparingInt(s -> s.leaderSurplus))
                 .toList();
     }
 
@@ -178,13 +179,13 @@ public final class LeaderBalancer {
             stepDown.request(entity.name(), new Placement(cluster, List.of(), to.name));
         } catch (CommandException e) {
             session.log("Unable to step down leader for " + entity.name() + " - " + e.message());
-            if (++failures > MAX_CONSECUTIVE_FAILURES) {
+            if (++consecutiveFailures > MAX_CONSECUTIVE_FAILURES) {
                 throw e;
             }
             return false;
         }
         session.log("Successful step down for " + kind + " '" + entity.name() + "'");
-        failures = 0;
+        consecutiveFailures = 0;
         return true;
     }
 }

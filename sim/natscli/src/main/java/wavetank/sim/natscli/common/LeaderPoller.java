@@ -31,15 +31,15 @@ public final class LeaderPoller {
      * @param timeoutMessage message of that failure
      */
     public void pollUntil(int maxPolls, String timeoutMessage, Condition condition) throws CommandException {
-        long next = TICK_MICROS;
+        long nextTickMicros = TICK_MICROS;
         for (int polls = 0; ; polls++) {
-            long waited = elapsedMicros();
-            if (waited < next) {
-                session.connection().sleep(next - waited);
+            long waitedMicros = elapsedMicros();
+            if (waitedMicros < nextTickMicros) {
+                session.connection().sleep(nextTickMicros - waitedMicros);
             } else {
-                next = waited - waited % TICK_MICROS;
+                nextTickMicros = waitedMicros - waitedMicros % TICK_MICROS;
             }
-            next += TICK_MICROS;
+            nextTickMicros += TICK_MICROS;
             if (polls == maxPolls) {
                 throw CommandException.of(timeoutMessage);
             }

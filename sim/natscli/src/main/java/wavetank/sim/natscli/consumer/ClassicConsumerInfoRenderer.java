@@ -164,12 +164,12 @@ final class ClassicConsumerInfoRenderer {
         return style.isAscii() ? Long.toString(value) : Humanize.commas(value);
     }
 
-    private String formatPosition(SequenceInfo sequence, String activity) {
+    private String formatPosition(SequenceInfo sequence, String activityLabel) {
         String text = "Consumer sequence: " + formatNumber(sequence.consumerSeq()) + " Stream sequence: "
                 + formatNumber(sequence.streamSeq());
         long age = Humanize.nanosBetween(sequence.lastActive(), info.ts());
         return style.isAscii() || age == Humanize.NEVER
                 ? text
-                : text + " " + activity + ": " + Humanize.duration(style, age) + " ago";
+                : text + " " + activityLabel + ": " + Humanize.duration(style, age) + " ago";
     }
 }

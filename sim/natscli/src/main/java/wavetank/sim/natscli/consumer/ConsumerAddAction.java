@@ -28,14 +28,14 @@ final class ConsumerAddAction {
             stream = selector.selectStreamForConsumer(stream).name();
         }
         ConsumerConfig config =
-                args.string("config").isEmpty() ? ConsumerConfigWizard.buildConfig(session) : fromFile(session);
+                args.string("config").isEmpty() ? ConsumerConfigWizard.buildConfig(session) : readConfigFile(session);
         if (args.isTrue("validate")) {
             session.print(ConfigFiles.toJson(config) + "\n\n");
             session.printLine("Configuration is a valid Consumer");
             return 0;
         }
         if (!args.string("output").isEmpty()) {
-            return save(session, config);
+            return saveConfig(session, config);
         }
         requireApiLevel(api, config);
         ConsumerInfo created;
@@ -48,7 +48,7 @@ final class ConsumerAddAction {
         return 0;
     }
 
-    private static ConsumerConfig fromFile(CliSession session) throws CommandException {
+    private static ConsumerConfig readConfigFile(CliSession session) throws CommandException {
         ParsedArgs args = session.args();
         ConsumerConfigBuilder config = ConfigFiles.readConsumerConfig(session).toBuilder();
         if (!config.durableName().isEmpty() && !args.argument("consumer").isEmpty()) {
@@ -61,7 +61,7 @@ final class ConsumerAddAction {
         return config.build();
     }
 
-    private static int save(CliSession session, ConsumerConfig config) throws CommandException {
+    private static int saveConfig(CliSession session, ConsumerConfig config) throws CommandException {
         String file = session.args().string("output");
         try {
             session.files().write(file, ConfigFiles.toJson(config));

@@ -181,7 +181,7 @@ public final class ConsumerCommands {
      * @param verb first word of each help text
      */
     private static List<CliFlag> filterFlags(String verb) {
-        String pinned = verb.equals("Display") ? "Finds" : verb;
+        String pinnedFlagVerb = verb.equals("Display") ? "Finds" : verb;
         return List.of(
                 CliFlag.bool("pull", verb + " only pull based consumers"),
                 CliFlag.bool("push", verb + " only push based consumers"),
@@ -195,7 +195,8 @@ public final class ConsumerCommands {
                 CliFlag.of(ValueType.INT, "replicas", verb + " consumers with fewer or equal replicas than the value"),
                 CliFlag.string("leader", verb + " only clustered streams with a specific leader")
                         .withPlaceholder("SERVER"),
-                CliFlag.bool("pinned", pinned + " Pinned Client priority group consumers that are fully pinned"),
+                CliFlag.bool(
+                        "pinned", pinnedFlagVerb + " Pinned Client priority group consumers that are fully pinned"),
                 CliFlag.negatable("invert", "Invert the check - before becomes after, with becomes without"));
     }
 

@@ -36,7 +36,7 @@ final class ConsumerConfigWizard {
 
     private final CliSession session;
     private final ParsedArgs args;
-    private final boolean defaults;
+    private final boolean acceptDefaults;
     private final boolean classicStyle;
     private final boolean legacyWording;
     private final ConsumerConfigBuilder config = ConsumerConfig.builder();
@@ -47,7 +47,7 @@ final class ConsumerConfigWizard {
     private ConsumerConfigWizard(CliSession session) {
         this.session = session;
         this.args = session.args();
-        this.defaults = args.isTrue("defaults");
+        this.acceptDefaults = args.isTrue("defaults");
         this.classicStyle = session.style() == CliStyle.CLASSIC;
         this.legacyWording = classicStyle || session.style() == CliStyle.CLASSIC_UTF8;
         this.maxDeliver = (int) args.number("max-deliver");
@@ -111,7 +111,7 @@ final class ConsumerConfigWizard {
     }
 
     private void applyDefaults() {
-        if (!defaults) {
+        if (!acceptDefaults) {
             return;
         }
         maxDeliver = maxDeliver == 0 ? -1 : maxDeliver;
@@ -122,7 +122,7 @@ final class ConsumerConfigWizard {
     private void promptDeliverGroup() throws CommandException {
         String group = args.string("deliver-group");
         if (group.equals(UNSET_GROUP)) {
-            boolean shouldPrompt = isPush() && !defaults && !classicStyle;
+            boolean shouldPrompt = isPush() && !acceptDefaults && !classicStyle;
             group = shouldPrompt
                     ? prompt(
                             "could not request delivery group",
@@ -138,7 +138,7 @@ final class ConsumerConfigWizard {
             String question = classicStyle
                     ? "Start policy (all, new, last, 1h, msg sequence)"
                     : "Start policy (all, new, last, subject, 1h, msg sequence)";
-            policy = defaults
+            policy = acceptDefaults
                     ? "all"
                     : prompt(
                             "could not request start policy",
@@ -152,7 +152,7 @@ final class ConsumerConfigWizard {
         if (ack.isEmpty()) {
             String defaultValue = isPush() && !args.isTrue("pull") ? "none" : "explicit";
             String question = legacyWording ? "Acknowledgement policy" : "Acknowledgment policy";
-            ack = defaults
+            ack = acceptDefaults
                     ? defaultValue
                     : prompt(
                             "could not ask acknowledgement policy",
@@ -162,7 +162,7 @@ final class ConsumerConfigWizard {
         config.ackPolicy(parseAckPolicy(ack));
         String replay = args.string("replay");
         if (replay.isEmpty()) {
-            replay = defaults
+            replay = acceptDefaults
                     ? "instant"
                     : prompt(
                             "could not ask replay policy",
@@ -201,7 +201,7 @@ final class ConsumerConfigWizard {
 
     private void promptFilter() throws CommandException {
         List<String> filters = args.strings("filter");
-        if (filters.isEmpty() && !defaults) {
+        if (filters.isEmpty() && !acceptDefaults) {
             String question = legacyWording
                     ? "Filter Stream by subject (blank for all)"
                     : "Filter Stream by subjects (blank for all)";
@@ -241,7 +241,7 @@ final class ConsumerConfigWizard {
                     new Prompter.Input("Idle Heartbeat", PromptHelp.HEARTBEAT, "0s", false));
         }
         config.idleHeartbeatNanos(heartbeat.equals("-1") ? 0 : parseDuration(heartbeat, "invalid heartbeat duration"));
-        boolean shouldPrompt = !args.isExplicit("flow-control") && !defaults;
+        boolean shouldPrompt = !args.isExplicit("flow-control") && !acceptDefaults;
         config.flowControl(
                 shouldPrompt
                         ? confirm("could not ask flow control", "Enable Flow Control, ie --flow-control")
@@ -249,7 +249,7 @@ final class ConsumerConfigWizard {
     }
 
     private void promptHeadersOnly() throws CommandException {
-        boolean shouldPrompt = !args.isExplicit("headers-only") && !defaults && !classicStyle;
+        boolean shouldPrompt = !args.isExplicit("headers-only") && !acceptDefaults && !classicStyle;
         config.headersOnly(
                 shouldPrompt
                         ? confirm("could not ask headers only", "Deliver headers only without bodies")
@@ -261,7 +261,8 @@ final class ConsumerConfigWizard {
         long min = args.durationNanos("backoff-min");
         long max = args.durationNanos("backoff-max");
         long steps = args.number("backoff-steps");
-        boolean shouldPrompt = config.ackPolicy() != AckPolicy.NONE && !defaults && mode.isEmpty() && !classicStyle;
+        boolean shouldPrompt =
+                config.ackPolicy() != AckPolicy.NONE && !acceptDefaults && mode.isEmpty() && !classicStyle;
         if (shouldPrompt && session.confirm("Add a Retry Backoff Policy", false)) {
             mode = session.prompt(
                     new Prompter.Select("Backoff policy", List.of("linear", "none"), "none", PromptHelp.BACKOFF));
@@ -347,27 +348,27 @@ final class ConsumerConfigWizard {
 
     // ---- prompts that add context to their errors
 
-    private String prompt(String context, Prompter.Input question) throws CommandException {
+    private String prompt(String errorContext, Prompter.Input question) throws CommandException {
         try {
             return session.prompt(question);
         } catch (CommandException e) {
-            throw e.withContext(context);
+            throw e.withContext(errorContext);
         }
     }
 
-    private String prompt(String context, Prompter.Select question) throws CommandException {
+    private String prompt(String errorContext, Prompter.Select question) throws CommandException {
         try {
             return session.prompt(question);
         } catch (CommandException e) {
-            throw e.withContext(context);
+            throw e.withContext(errorContext);
         }
     }
 
-    private boolean confirm(String context, String question) throws CommandException {
+    private boolean confirm(String errorContext, String question) throws CommandException {
         try {
             return session.confirm(question, false);
         } catch (CommandException e) {
-            throw e.withContext(context);
+            throw e.withContext(errorContext);
         }
     }
 
@@ -379,13 +380,13 @@ final class ConsumerConfigWizard {
         }
     }
 
-    private static long parseDuration(String text, String context) throws CommandException {
+    private static long parseDuration(String text, String errorContext) throws CommandException {
         try {
             return FiskDurations.parse(text);
         } catch (FiskDurations.InvalidDurationException e) {
-            throw context.isEmpty()
+            throw errorContext.isEmpty()
                     ? CommandException.of(String.valueOf(e.getMessage()))
-                    : CommandException.fatal(context + ": " + e.getMessage());
+                    : CommandException.fatal(errorContext + ": " + e.getMessage());
         }
     }
 

@@ -27,28 +27,28 @@ final class ConsumerCopyAction {
         if (selector.findConsumer(stream, source).isEmpty()) {
             stream = selector.selectStreamForConsumer(stream).name();
         }
-        ConsumerInfo old;
+        ConsumerInfo sourceInfo;
         try {
-            old = api.consumerInfo(stream, source);
+            sourceInfo = api.consumerInfo(stream, source);
         } catch (CommandException e) {
             throw e.withContext("could not load source Consumer");
         }
-        ConsumerConfig changed = applyFlags(session, old.config());
+        ConsumerConfig copyConfig = applyFlags(session, sourceInfo.config());
         ConsumerInfo created;
         try {
-            created = api.createConsumer(stream, changed);
+            created = api.createConsumer(stream, copyConfig);
         } catch (CommandException e) {
             throw e.withContext("Consumer creation failed");
         }
-        if (changed.isDurable()) {
+        if (copyConfig.isDurable()) {
             ConsumerInfoActions.printInfo(session, created, false);
         }
         return 0;
     }
 
-    private static ConsumerConfig applyFlags(CliSession session, ConsumerConfig old) throws CommandException {
+    private static ConsumerConfig applyFlags(CliSession session, ConsumerConfig sourceConfig) throws CommandException {
         ParsedArgs args = session.args();
-        ConsumerConfigBuilder config = old.toBuilder();
+        ConsumerConfigBuilder config = sourceConfig.toBuilder();
         if (args.isTrue("ephemeral")) {
             config.durableName("");
         } else {

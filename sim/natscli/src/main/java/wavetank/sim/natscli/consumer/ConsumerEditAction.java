@@ -55,17 +55,17 @@ final class ConsumerEditAction {
         }
         ConsumerConfigBuilder builder = info.config().toBuilder()
                 .metadata(MetadataFlags.withoutReservedKeys(info.config().metadata()));
-        ConsumerConfig old = builder.build();
-        ConsumerConfig changed;
+        ConsumerConfig oldConfig = builder.build();
+        ConsumerConfig newConfig;
         try {
-            changed = applyFlags(session, old);
+            newConfig = applyFlags(session, oldConfig);
         } catch (CommandException e) {
             throw e.isFatal() ? e : e.withContext("could not create new configuration for Consumer " + info.name());
         }
-        if (!changed.backoffNanos().isEmpty() && changed.ackWaitNanos() != old.ackWaitNanos()) {
+        if (!newConfig.backoffNanos().isEmpty() && newConfig.ackWaitNanos() != oldConfig.ackWaitNanos()) {
             throw CommandException.of("consumers with backoff policies do not support editing Ack Wait");
         }
-        List<String> differences = ConfigEditDiff.between(FIELDS, old, changed);
+        List<String> differences = ConfigEditDiff.between(FIELDS, oldConfig, newConfig);
         if (differences.isEmpty()) {
             session.print(args.isTrue("dry-run") ? "" : "No difference in configuration\n");
             return 0;
@@ -78,7 +78,7 @@ final class ConsumerEditAction {
         if (!args.isTrue("force") && !Confirmations.confirm(session, "Really edit Consumer " + name)) {
             return 0;
         }
-        ConsumerInfoActions.printInfo(session, api.createConsumer(info.streamName(), changed), false);
+        ConsumerInfoActions.printInfo(session, api.createConsumer(info.streamName(), newConfig), false);
         return 0;
     }
 
@@ -92,15 +92,15 @@ final class ConsumerEditAction {
                 : api.consumerInfo(selected.stream(), selected.name());
     }
 
-    private static ConsumerConfig applyFlags(CliSession session, ConsumerConfig old) throws CommandException {
+    private static ConsumerConfig applyFlags(CliSession session, ConsumerConfig oldConfig) throws CommandException {
         ParsedArgs args = session.args();
         if (args.isTrue("interactive")) {
-            return ConfigEditor.edit(session, old);
+            return ConfigEditor.edit(session, oldConfig);
         }
         if (!args.string("config").isEmpty()) {
             return ConfigFiles.readConsumerConfig(session);
         }
-        ConsumerConfigBuilder config = old.toBuilder();
+        ConsumerConfigBuilder config = oldConfig.toBuilder();
         applySharedFlags(config, args);
         config.numReplicas(intOrDefault(args, "replicas", config.numReplicas()));
         List<String> filters = args.strings("filter");
@@ -131,11 +131,11 @@ final class ConsumerEditAction {
         config.backoffNanos(args.isExplicit("backoff") ? BackoffFlags.parse(args) : config.backoffNanos());
     }
 
-    private static int intOrDefault(ParsedArgs args, String flag, int old) {
-        return args.isExplicit(flag) ? (int) args.number(flag) : old;
+    private static int intOrDefault(ParsedArgs args, String flag, int defaultValue) {
+        return args.isExplicit(flag) ? (int) args.number(flag) : defaultValue;
     }
 
-    private static long durationOrDefault(ParsedArgs args, String flag, long old) {
-        return args.isExplicit(flag) ? args.durationNanos(flag) : old;
+    private static long durationOrDefault(ParsedArgs args, String flag, long defaultNanos) {
+        return args.isExplicit(flag) ? args.durationNanos(flag) : defaultNanos;
     }
 }

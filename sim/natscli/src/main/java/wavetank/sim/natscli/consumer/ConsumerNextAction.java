@@ -36,12 +36,12 @@ final class ConsumerNextAction {
     }
 
     static int run(CliSession session) throws CommandException {
-        ConsumerNextAction next = new ConsumerNextAction(session);
+        ConsumerNextAction action = new ConsumerNextAction(session);
         JsmClient api = session.jetStream();
         Optional<ConsumerInfo> cachedInfo =
-                new AssetSelector(session, api, false).findConsumer(next.stream, next.consumer);
+                new AssetSelector(session, api, false).findConsumer(action.stream, action.consumer);
         for (int i = 0; i < session.args().number("count"); i++) {
-            next.fetchOne(api, cachedInfo);
+            action.fetchOne(api, cachedInfo);
         }
         return 0;
     }
@@ -49,8 +49,8 @@ final class ConsumerNextAction {
     private void fetchOne(JsmClient api, Optional<ConsumerInfo> cachedInfo) throws CommandException {
         AssetNames.checkStream(stream);
         AssetNames.checkConsumer(consumer);
-        long expires = session.timeoutMicros() * 1_000;
-        Payload body = RequestWriter.write(new ApiRequest.Next(1, expires, false, 0, 0));
+        long expiresNanos = session.timeoutMicros() * 1_000;
+        Payload body = RequestWriter.write(new ApiRequest.Next(1, expiresNanos, false, 0, 0));
         String subject = api.apiSubject("CONSUMER.MSG.NEXT." + stream + "." + consumer);
         session.trace(">>> " + subject);
         session.trace(body.text());
@@ -59,12 +59,12 @@ final class ConsumerNextAction {
         if (!(result instanceof CliConnection.RequestResult.Success success)) {
             requirePullConsumer(api, cachedInfo);
             if (result instanceof CliConnection.RequestResult.NoResponders) {
-                show(new CliConnection.Message(Headers.of("Status", "503"), Payload.EMPTY));
+                printAndAcknowledge(new CliConnection.Message(Headers.of("Status", "503"), Payload.EMPTY));
                 return;
             }
             throw CommandException.fatal("no message received: nats: timeout");
         }
-        show(success.message());
+        printAndAcknowledge(success.message());
     }
 
     /** Fails if the consumer is a push consumer, which does not serve pull requests. */
@@ -80,7 +80,7 @@ final class ConsumerNextAction {
         }
     }
 
-    private void show(CliConnection.Message message) throws CommandException {
+    private void printAndAcknowledge(CliConnection.Message message) throws CommandException {
         if (!args.isTrue("raw")) {
             session.printLine(heading(message));
             if (!message.headers().isEmpty()) {
@@ -114,17 +114,17 @@ final class ConsumerNextAction {
             throw CommandException.fatal("can not both Acknowledge and Terminate message");
         }
         if (terminate) {
-            respond(message, "+TERM");
+            sendAck(message, "+TERM");
             session.print("\nTerminated message\n");
         } else if (acknowledge || nak) {
-            respond(message, nak ? "-NAK" : "+ACK");
+            sendAck(message, nak ? "-NAK" : "+ACK");
             if (!args.isTrue("raw")) {
                 session.print("\n" + (nak ? "Negative " : "") + "Acknowledged message\n\n");
             }
         }
     }
 
-    private void respond(CliConnection.Message message, String ackBody) throws CommandException {
+    private void sendAck(CliConnection.Message message, String ackBody) throws CommandException {
         if (message.reply().isEmpty()) {
             throw CommandException.fatal("could not Acknowledge message: nats: message does not have a reply");
         }

@@ -15,7 +15,7 @@ import wavetank.sim.natscli.common.FilterFlags;
 
 /** The consumer filter of {@code consumer find} and {@code consumer cluster balance}. */
 final class ConsumerQuery {
-    static final String PINNED = "pinned_client";
+    static final String PINNED_CLIENT_POLICY = "pinned_client";
 
     private final ParsedArgs args;
     private final AssetFilter<ConsumerInfo> filter;
@@ -60,19 +60,20 @@ final class ConsumerQuery {
         if (args.isTrue("bound")) {
             filter.addInvertible(c -> isPush(c) ? c.pushBound() : c.numWaiting() > 0);
         }
-        filter.add(c -> FilterFlags.isFewerThan(c.numWaiting(), args.number("waiting"), filter.invert));
-        filter.add(c -> FilterFlags.isFewerThan(c.numAckPending(), args.number("ack-pending"), filter.invert));
-        filter.add(c -> FilterFlags.isFewerThan(c.numPending(), args.number("pending"), filter.invert));
+        filter.add(c -> FilterFlags.matchesFewerThan(c.numWaiting(), args.number("waiting"), filter.invert));
+        filter.add(c -> FilterFlags.matchesFewerThan(c.numAckPending(), args.number("ack-pending"), filter.invert));
+        filter.add(c -> FilterFlags.matchesFewerThan(c.numPending(), args.number("pending"), filter.invert));
         if (!args.string("idle").isEmpty()) {
-            Instant since = filter.now.minusNanos(FilterFlags.parseDuration(args, "idle"));
+            Instant idleCutoff = filter.now.minusNanos(FilterFlags.parseDuration(args, "idle"));
             filter.add(c -> !c.delivered().lastActive().equals(ApiTime.ZERO)
-                    && c.delivered().lastActive().isAfter(since) != filter.invert);
+                    && c.delivered().lastActive().isAfter(idleCutoff) != filter.invert);
         }
         filter.addCreatedFilter(ConsumerInfo::created);
         filter.addReplicasFilter(c -> c.config().numReplicas());
         filter.addLeaderFilter(ConsumerInfo::cluster);
         if (args.isTrue("pinned")) {
-            filter.add(c -> c.config().priorityPolicy().equals(PINNED) && isFullyPinned(c) != filter.invert);
+            filter.add(
+                    c -> c.config().priorityPolicy().equals(PINNED_CLIENT_POLICY) && isFullyPinned(c) != filter.invert);
         }
     }
 

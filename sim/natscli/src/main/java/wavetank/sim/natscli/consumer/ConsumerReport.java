@@ -94,11 +94,11 @@ public final class ConsumerReport {
                 consumer.name(),
                 consumer.config().isPull() ? "Pull" : "Push",
                 ApiValueFormatter.format(consumer.config().ackPolicy()),
-                ackWait(consumer),
-                count(consumer.numAckPending()),
-                count(consumer.numRedelivered()),
-                unprocessed(consumer),
-                count(consumer.ackFloor().streamSeq())));
+                ackWaitCell(consumer),
+                countCell(consumer.numAckPending()),
+                countCell(consumer.numRedelivered()),
+                unprocessedCell(consumer),
+                countCell(consumer.ackFloor().streamSeq())));
         if (style.isModern()) {
             row.add(new AssetMetadata(consumer.config().metadata()).requiredLevelOrZero());
         }
@@ -106,12 +106,12 @@ public final class ConsumerReport {
         return row;
     }
 
-    private Object ackWait(ConsumerInfo consumer) {
+    private Object ackWaitCell(ConsumerInfo consumer) {
         long nanos = consumer.config().ackWaitNanos();
         return options.raw() ? new TextTable.Cell(Humanize.goDuration(nanos), true) : Humanize.duration(style, nanos);
     }
 
-    private Object count(long value) {
+    private Object countCell(long value) {
         return options.raw() ? (Object) value : Humanize.commas(value);
     }
 
@@ -119,10 +119,10 @@ public final class ConsumerReport {
      * Formats the pending count and its share of the stream: {@code 1,381 / 99%}. The ASCII styles do not cap the share
      * at 100.
      */
-    private Object unprocessed(ConsumerInfo consumer) {
+    private Object unprocessedCell(ConsumerInfo consumer) {
         long pending = consumer.numPending();
         if (options.raw() || pending == 0) {
-            return count(pending);
+            return countCell(pending);
         }
         double share = Math.floor((double) pending / stream.messages() * 100);
         long percent = style.isAscii() ? (long) share : (long) Math.min(100, share);

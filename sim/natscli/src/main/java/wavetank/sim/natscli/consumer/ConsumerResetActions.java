@@ -31,8 +31,8 @@ final class ConsumerResetActions {
         ParsedArgs args = session.args();
         JsmClient api = session.jetStream();
         AssetSelector.SelectedConsumer selected = selectConsumer(session, api);
-        ConsumerInfo cached = selected.info().orElseThrow();
-        if (!cached.config().priorityPolicy().equals(ConsumerQuery.PINNED)) {
+        ConsumerInfo selectedInfo = selected.info().orElseThrow();
+        if (!selectedInfo.config().priorityPolicy().equals(ConsumerQuery.PINNED_CLIENT_POLICY)) {
             throw CommandException.of("consumer is not a pinned priority consumer");
         }
         ConsumerInfo current = api.consumerInfo(selected.stream(), selected.name());
@@ -40,17 +40,17 @@ final class ConsumerResetActions {
             throw CommandException.of("no priority groups have pinned clients");
         }
         // The server reports only the first group.
-        String pinned = current.config().priorityGroups().get(0);
+        String pinnedGroup = current.config().priorityGroups().get(0);
         String group = args.argument("group");
         if (group.isEmpty()) {
-            group = session.choose("Select a Group", List.of(pinned));
+            group = session.choose("Select a Group", List.of(pinnedGroup));
         }
         String name = selected.stream() + " > " + selected.name() + " > " + group;
         if (!args.isTrue("force") && !Confirmations.confirm(session, "Really unpin client from group " + name)) {
             return 0;
         }
         api.unpinConsumer(selected.stream(), selected.name(), group);
-        String client = group.equals(pinned) ? current.pinned().client() : "";
+        String client = group.equals(pinnedGroup) ? current.pinned().client() : "";
         session.printLine("Unpinned client " + client + " from Priority Group " + name);
         return 0;
     }

@@ -35,13 +35,13 @@ final class ConsumerStepDownAction {
         session.log("Requesting leader step down of " + GoText.quote(leader) + " in a "
                 + (cluster.replicas().size() + 1) + " peer RAFT group");
         api.stepDownConsumer(selected.stream(), selected.name(), placement);
-        ConsumerInfo after = awaitLeader(session, api, before, leader);
+        ConsumerInfo after = awaitNewLeader(session, api, before, leader);
         session.printLine("");
         ConsumerInfoActions.printInfo(session, after, false);
         return 0;
     }
 
-    private static ConsumerInfo awaitLeader(CliSession session, JsmClient api, ConsumerInfo before, String leader)
+    private static ConsumerInfo awaitNewLeader(CliSession session, JsmClient api, ConsumerInfo before, String oldLeader)
             throws CommandException {
         ConsumerInfo[] latest = {before};
         new LeaderPoller(session).pollUntil(MAX_POLLS, "consumer did not elect a new leader in time", () -> {
@@ -51,18 +51,18 @@ final class ConsumerStepDownAction {
                 session.log("Failed to retrieve Consumer State: " + e.message());
                 return false;
             }
-            return isNewLeader(session, latest[0].cluster(), leader);
+            return isNewLeader(session, latest[0].cluster(), oldLeader);
         });
         return latest[0];
     }
 
-    private static boolean isNewLeader(CliSession session, @Nullable ClusterInfo cluster, String leader)
+    private static boolean isNewLeader(CliSession session, @Nullable ClusterInfo cluster, String oldLeader)
             throws CommandException {
         if (cluster == null) {
             session.log("Failed to retrieve Consumer State: no cluster information received");
             return false;
         }
-        if (cluster.leader().equals(leader)) {
+        if (cluster.leader().equals(oldLeader)) {
             return false;
         }
         session.log("New leader elected " + GoText.quote(cluster.leader()));

@@ -208,11 +208,11 @@ final class ModernConsumerInfoRenderer {
                 : "pinned " + pinned.client() + " at " + Humanize.localTime(pinned.since(), context.zone());
     }
 
-    private String formatPosition(SequenceInfo sequence, String activity) {
+    private String formatPosition(SequenceInfo sequence, String activityLabel) {
         String text = "Consumer sequence: " + Humanize.commas(sequence.consumerSeq()) + " Stream sequence: "
                 + Humanize.commas(sequence.streamSeq());
         long age = Humanize.nanosBetween(sequence.lastActive(), info.ts());
-        return age == Humanize.NEVER ? text : text + " " + activity + ": " + duration(age) + " ago";
+        return age == Humanize.NEVER ? text : text + " " + activityLabel + ": " + duration(age) + " ago";
     }
 
     private String interest() {

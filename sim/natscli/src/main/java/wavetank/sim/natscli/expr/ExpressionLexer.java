@@ -47,10 +47,10 @@ final class ExpressionLexer {
         if (consume(NUMBER)) {
             add(ExpressionToken.Kind.NUMBER, start);
         } else if (consume(NAME)) {
-            boolean isMember =
+            boolean followsDot =
                     !tokens.isEmpty() && tokens.get(tokens.size() - 1).text().matches("\\??\\.");
             add(
-                    KEYWORD_OPERATORS.contains(matcher.group()) && !isMember
+                    KEYWORD_OPERATORS.contains(matcher.group()) && !followsDot
                             ? ExpressionToken.Kind.OPERATOR
                             : ExpressionToken.Kind.NAME,
                     start);
@@ -100,13 +100,13 @@ final class ExpressionLexer {
             position++;
             return "\\'\"\n\t\r".charAt(simpleEscape);
         }
-        int digits = next == 'x' ? 2 : next == 'u' ? 4 : 0;
+        int hexDigitCount = next == 'x' ? 2 : next == 'u' ? 4 : 0;
         String code = source.substring(
-                Math.min(position + 1, source.length()), Math.min(position + 1 + digits, source.length()));
-        if (digits == 0 || !code.matches("[0-9a-fA-F]{" + digits + "}")) {
+                Math.min(position + 1, source.length()), Math.min(position + 1 + hexDigitCount, source.length()));
+        if (hexDigitCount == 0 || !code.matches("[0-9a-fA-F]{" + hexDigitCount + "}")) {
             throw ExpressionException.at(source, position, "invalid char escape");
         }
-        position += 1 + digits;
+        position += 1 + hexDigitCount;
         return (char) Integer.parseInt(code, 16);
     }
 }

@@ -11,11 +11,11 @@ import wavetank.sim.natscli.expr.FilterExpression.Node;
 /** Precedence-climbing parser of the expression language. */
 final class ExpressionParser {
     // Precedence levels; a higher level binds more tightly.
-    private static final int TERNARY = 0;
-    private static final int COMPARISON = 20;
-    private static final int NOT = 50;
-    private static final int SIGN = 90;
-    private static final int POWER = 100;
+    private static final int TERNARY_PRECEDENCE = 0;
+    private static final int COMPARISON_PRECEDENCE = 20;
+    private static final int NOT_PRECEDENCE = 50;
+    private static final int SIGN_PRECEDENCE = 90;
+    private static final int POWER_PRECEDENCE = 100;
 
     private static final Map<String, Integer> PRECEDENCE = Map.ofEntries(
             Map.entry("|", 1),
@@ -23,25 +23,25 @@ final class ExpressionParser {
             Map.entry("or", 10),
             Map.entry("&&", 15),
             Map.entry("and", 15),
-            Map.entry("==", COMPARISON),
-            Map.entry("!=", COMPARISON),
-            Map.entry("<", COMPARISON),
-            Map.entry("<=", COMPARISON),
-            Map.entry(">", COMPARISON),
-            Map.entry(">=", COMPARISON),
-            Map.entry("in", COMPARISON),
-            Map.entry("matches", COMPARISON),
-            Map.entry("contains", COMPARISON),
-            Map.entry("startsWith", COMPARISON),
-            Map.entry("endsWith", COMPARISON),
+            Map.entry("==", COMPARISON_PRECEDENCE),
+            Map.entry("!=", COMPARISON_PRECEDENCE),
+            Map.entry("<", COMPARISON_PRECEDENCE),
+            Map.entry("<=", COMPARISON_PRECEDENCE),
+            Map.entry(">", COMPARISON_PRECEDENCE),
+            Map.entry(">=", COMPARISON_PRECEDENCE),
+            Map.entry("in", COMPARISON_PRECEDENCE),
+            Map.entry("matches", COMPARISON_PRECEDENCE),
+            Map.entry("contains", COMPARISON_PRECEDENCE),
+            Map.entry("startsWith", COMPARISON_PRECEDENCE),
+            Map.entry("endsWith", COMPARISON_PRECEDENCE),
             Map.entry("..", 25),
             Map.entry("+", 30),
             Map.entry("-", 30),
             Map.entry("*", 60),
             Map.entry("/", 60),
             Map.entry("%", 60),
-            Map.entry("**", POWER),
-            Map.entry("^", POWER),
+            Map.entry("**", POWER_PRECEDENCE),
+            Map.entry("^", POWER_PRECEDENCE),
             Map.entry("??", 500));
 
     private final String source;
@@ -67,7 +67,7 @@ final class ExpressionParser {
 
     /** Parses the expression without rejecting unknown names. */
     Node parseAllowingUnknownNames() {
-        Node root = parseExpression(TERNARY);
+        Node root = parseExpression(TERNARY_PRECEDENCE);
         if (peek().kind() != ExpressionToken.Kind.END) {
             throw unexpected(peek());
         }
@@ -79,7 +79,7 @@ final class ExpressionParser {
         while (true) {
             ExpressionToken operator = peek();
             boolean negated = operator.is("not")
-                    && PRECEDENCE.getOrDefault(tokens.get(position + 1).text(), 0) == COMPARISON;
+                    && PRECEDENCE.getOrDefault(tokens.get(position + 1).text(), 0) == COMPARISON_PRECEDENCE;
             ExpressionToken binary = negated ? tokens.get(position + 1) : operator;
             int precedence =
                     binary.kind() == ExpressionToken.Kind.OPERATOR ? PRECEDENCE.getOrDefault(binary.text(), -1) : -1;
@@ -89,16 +89,19 @@ final class ExpressionParser {
             position += negated ? 2 : 1;
             Node combined = binary.is("|")
                     ? parsePipe(left)
-                    : binaryNode(binary, left, parseExpression(precedence == POWER ? POWER : precedence + 1));
+                    : binaryNode(
+                            binary,
+                            left,
+                            parseExpression(precedence == POWER_PRECEDENCE ? POWER_PRECEDENCE : precedence + 1));
             left = negated ? scope -> !FilterExpression.toBoolean(source, combined.evaluate(scope)) : combined;
         }
-        return minPrecedence == TERNARY && accept("?") ? parseTernary(left) : left;
+        return minPrecedence == TERNARY_PRECEDENCE && accept("?") ? parseTernary(left) : left;
     }
 
     private Node parseTernary(Node condition) {
-        Node whenTrue = parseExpression(TERNARY);
+        Node whenTrue = parseExpression(TERNARY_PRECEDENCE);
         expect(":");
-        Node whenFalse = parseExpression(TERNARY);
+        Node whenFalse = parseExpression(TERNARY_PRECEDENCE);
         return scope -> FilterExpression.toBoolean(source, condition.evaluate(scope))
                 ? whenTrue.evaluate(scope)
                 : whenFalse.evaluate(scope);
@@ -130,20 +133,20 @@ final class ExpressionParser {
      * Parses the right side of a pipe such as {@code list | len()}. The left side becomes the function's first
      * argument.
      */
-    private Node parsePipe(Node first) {
+    private Node parsePipe(Node pipedArgument) {
         ExpressionToken name = next();
         expect("(");
-        return parsePostfix(parseCall(name, first));
+        return parsePostfix(parseCall(name, pipedArgument));
     }
 
     private Node parseOperand() {
         ExpressionToken token = next();
         if (token.is("not") || token.is("!")) {
-            Node value = parseExpression(NOT);
+            Node value = parseExpression(NOT_PRECEDENCE);
             return scope -> !requireBoolean(token, value.evaluate(scope));
         }
         if (token.is("-") || token.is("+")) {
-            Node value = parseExpression(SIGN);
+            Node value = parseExpression(SIGN_PRECEDENCE);
             return scope -> applySign(token, value.evaluate(scope));
         }
         return parsePostfix(parsePrimary(token));
@@ -166,7 +169,7 @@ final class ExpressionParser {
 
     private Node parsePrimary(ExpressionToken token) {
         if (token.is("(")) {
-            Node inner = parseExpression(TERNARY);
+            Node inner = parseExpression(TERNARY_PRECEDENCE);
             expect(")");
             return inner;
         } else if (token.is("[")) {
@@ -217,8 +220,8 @@ final class ExpressionParser {
     }
 
     /** Records the first unknown name. It is reported after parsing, because syntax errors take precedence. */
-    private void recordIfUnknown(ExpressionToken name, boolean known) {
-        firstUnknownName = firstUnknownName == null && !known ? name : firstUnknownName;
+    private void recordIfUnknown(ExpressionToken name, boolean isDefined) {
+        firstUnknownName = firstUnknownName == null && !isDefined ? name : firstUnknownName;
     }
 
     // ---- field and index access
@@ -232,7 +235,7 @@ final class ExpressionParser {
                 value = fieldAccess(value, parseFieldName(), token.is("?."));
             } else if (token.is("[")) {
                 position++;
-                value = indexAccess(value, token, parseExpression(TERNARY));
+                value = indexAccess(value, token, parseExpression(TERNARY_PRECEDENCE));
                 expect("]");
             } else {
                 return value;
@@ -273,24 +276,24 @@ final class ExpressionParser {
             return struct.fields().getOrDefault(name, Nil.NIL);
         }
         if (target instanceof List<?> list && key instanceof Long index) {
-            long from = index < 0 ? index + list.size() : index;
-            if (from < 0 || from >= list.size()) {
+            long elementIndex = index < 0 ? index + list.size() : index;
+            if (elementIndex < 0 || elementIndex >= list.size()) {
                 throw error(token, "index out of range: " + index + " (array length is " + list.size() + ")");
             }
-            return list.get((int) from);
+            return list.get((int) elementIndex);
         }
         throw error(token, "cannot fetch " + key + " from " + BinaryOperators.typeOf(target));
     }
 
     // ---- calls
 
-    private Node parseCall(ExpressionToken name, @Nullable Node first) {
+    private Node parseCall(ExpressionToken name, @Nullable Node pipedArgument) {
         if (BuiltinFunctions.HIGHER_ORDER.contains(name.text())) {
-            return parseHigherOrderCall(name, first);
+            return parseHigherOrderCall(name, pipedArgument);
         }
         List<Node> args = new ArrayList<>();
-        if (first != null) {
-            args.add(first);
+        if (pipedArgument != null) {
+            args.add(pipedArgument);
         }
         args.addAll(parseList(")"));
         recordIfUnknown(name, BuiltinFunctions.isDefined(name.text()));
@@ -301,17 +304,17 @@ final class ExpressionParser {
         };
     }
 
-    private Node parseHigherOrderCall(ExpressionToken name, @Nullable Node first) {
+    private Node parseHigherOrderCall(ExpressionToken name, @Nullable Node pipedArgument) {
         ExpressionToken start = peek();
-        Node items = first;
+        Node items = pipedArgument;
         if (items == null) {
-            items = parseExpression(TERNARY);
+            items = parseExpression(TERNARY_PRECEDENCE);
             expect(",");
         }
         Node list = items;
         boolean braces = accept("{");
         closureDepth++;
-        Node closure = parseExpression(TERNARY);
+        Node closure = parseExpression(TERNARY_PRECEDENCE);
         closureDepth--;
         if (braces) {
             expect("}");
@@ -337,11 +340,11 @@ final class ExpressionParser {
         };
     }
 
-    private List<Node> parseList(String end) {
+    private List<Node> parseList(String closingBracket) {
         List<Node> items = new ArrayList<>();
-        while (!accept(end)) {
-            items.add(parseExpression(TERNARY));
-            if (!peek().is(end)) {
+        while (!accept(closingBracket)) {
+            items.add(parseExpression(TERNARY_PRECEDENCE));
+            if (!peek().is(closingBracket)) {
                 expect(",");
             }
         }

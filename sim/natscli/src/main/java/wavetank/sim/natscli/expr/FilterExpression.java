@@ -42,7 +42,7 @@ public final class FilterExpression {
     }
 
     /** Parses an expression that may use any variable. Unknown variables evaluate to nil. */
-    public static FilterExpression of(String source) {
+    public static FilterExpression parseAllowingUnknownNames(String source) {
         return new FilterExpression(source, new ExpressionParser(source, Set.of()).parseAllowingUnknownNames());
     }
 

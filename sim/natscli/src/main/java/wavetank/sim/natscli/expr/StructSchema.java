@@ -86,14 +86,14 @@ public final class StructSchema<T> {
         } else if (value instanceof Enum<?> constant) {
             return constant.name().toLowerCase(Locale.ROOT);
         } else if (value instanceof Nested<?> nested) {
-            return nested(nested, useGoNames);
+            return convertNested(nested, useGoNames);
         }
         assert value instanceof Long || value instanceof Boolean || value instanceof String || value instanceof Instant
                 : value;
         return value;
     }
 
-    private static <N> Object nested(Nested<N> nested, boolean useGoNames) {
+    private static <N> Object convertNested(Nested<N> nested, boolean useGoNames) {
         return useGoNames
                 ? nested.schema().toStruct(nested.value())
                 : nested.schema().toMap(nested.value());

@@ -30,7 +30,7 @@ public final class ApiValueFormatter {
         };
     }
 
-    public static String discard(StreamConfig config) {
+    public static String formatDiscard(StreamConfig config) {
         if (config.discard() == Discard.OLD) {
             return "Old";
         }
@@ -80,7 +80,7 @@ public final class ApiValueFormatter {
      * Formats the placement as {@code cluster: c1 tags: a, b}. The trailing space after the cluster matches the real
      * CLI.
      */
-    public static String placement(StreamConfig config) {
+    public static String formatPlacement(StreamConfig config) {
         Placement placement = config.placement();
         if (placement == null) {
             return "";
@@ -94,11 +94,11 @@ public final class ApiValueFormatter {
     }
 
     /** Formats a limit; a negative one is {@code unlimited}. */
-    public static String limit(long limit) {
+    public static String formatLimit(long limit) {
         return limit < 0 ? "unlimited" : Humanize.commas(limit);
     }
 
-    public static String byteLimit(long limit) {
+    public static String formatByteLimit(long limit) {
         return limit < 0 ? "unlimited" : Humanize.bytes(limit);
     }
 

@@ -63,9 +63,9 @@ final class ClassicTableRenderer {
             widen(texts(row.cells()));
         }
         widen(texts(table.footer()));
-        int missing = TextTable.displayWidth(table.title()) + 2 - innerWidth();
-        if (missing > 0 && !table.title().isEmpty()) {
-            widths[widths.length - 1] += missing;
+        int extraTitleWidth = TextTable.displayWidth(table.title()) + 2 - innerWidth();
+        if (extraTitleWidth > 0 && !table.title().isEmpty()) {
+            widths[widths.length - 1] += extraTitleWidth;
         }
     }
 
@@ -78,8 +78,8 @@ final class ClassicTableRenderer {
     /** Returns the width between the outer borders. */
     private int innerWidth() {
         int width = widths.length - 1;
-        for (int column : widths) {
-            width += column + 2;
+        for (int columnWidth : widths) {
+            width += columnWidth + 2;
         }
         return width;
     }
@@ -90,12 +90,12 @@ final class ClassicTableRenderer {
 
     /** Appends the centered title. If the padding is odd, the extra space goes to the right. */
     private void appendTitle() {
-        int free = innerWidth() - TextTable.displayWidth(table.title());
-        int left = free / 2;
+        int padding = innerWidth() - TextTable.displayWidth(table.title());
+        int leftPadding = padding / 2;
         out.append(box.vertical())
-                .append(" ".repeat(left))
+                .append(" ".repeat(leftPadding))
                 .append(table.title())
-                .append(" ".repeat(free - left))
+                .append(" ".repeat(padding - leftPadding))
                 .append(box.vertical())
                 .append('\n');
     }

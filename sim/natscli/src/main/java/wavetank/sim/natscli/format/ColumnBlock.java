@@ -74,11 +74,11 @@ public final class ColumnBlock {
             out.append(heading).append("\n\n");
         }
         String colon = context.isTerminal() ? context.scheme().colorize(":") : ":";
-        int longest = longestLabel();
+        int labelWidth = maxLabelWidth();
         Item previous = null;
         for (Item item : items) {
             if (item.kind() == Kind.ROW) {
-                appendRow(out, item, longest, colon);
+                appendRow(out, item, labelWidth, colon);
             } else if (item.kind() == Kind.SECTION) {
                 appendSection(out, item, previous);
             } else if (previous == null
@@ -114,8 +114,8 @@ public final class ColumnBlock {
         return out.toString();
     }
 
-    private static void appendRow(StringBuilder out, Item item, int longest, String colon) {
-        out.append(" ".repeat(item.indent() + longest - utf8Length(item.label()) + 2))
+    private static void appendRow(StringBuilder out, Item item, int labelWidth, String colon) {
+        out.append(" ".repeat(item.indent() + labelWidth - utf8Length(item.label()) + 2))
                 .append(item.label())
                 .append(item.label().isEmpty() ? " " : colon)
                 .append(' ')
@@ -137,14 +137,14 @@ public final class ColumnBlock {
                 && !(previous.kind() == Kind.LINE && previous.label().isEmpty());
     }
 
-    private int longestLabel() {
-        int longest = 0;
+    private int maxLabelWidth() {
+        int labelWidth = 0;
         for (Item item : items) {
             if (item.kind() == Kind.ROW) {
-                longest = Math.max(longest, utf8Length(item.label()));
+                labelWidth = Math.max(labelWidth, utf8Length(item.label()));
             }
         }
-        return longest;
+        return labelWidth;
     }
 
     /** Measures a label in bytes, as the real CLI does. */

@@ -21,13 +21,13 @@ public final class Humanize {
     /** The duration printed as "never": Go's maximum duration, at which differences from the zero time saturate. */
     public static final long NEVER = Long.MAX_VALUE;
 
-    private static final long MICROSECOND = 1_000;
-    private static final long MILLISECOND = 1_000_000;
-    private static final long SECOND = 1_000_000_000;
-    private static final long MINUTE = 60;
-    private static final long HOUR = 60 * MINUTE;
-    private static final long DAY = 24 * HOUR;
-    private static final long YEAR = 365 * DAY;
+    private static final long NANOS_PER_MICRO = 1_000;
+    private static final long NANOS_PER_MILLI = 1_000_000;
+    private static final long NANOS_PER_SECOND = 1_000_000_000;
+    private static final long SECONDS_PER_MINUTE = 60;
+    private static final long SECONDS_PER_HOUR = 60 * SECONDS_PER_MINUTE;
+    private static final long SECONDS_PER_DAY = 24 * SECONDS_PER_HOUR;
+    private static final long SECONDS_PER_YEAR = 365 * SECONDS_PER_DAY;
 
     private static final String[] BYTE_UNITS = {"B", "KiB", "MiB", "GiB", "TiB", "PiB", "EiB"};
     private static final DateTimeFormatter LOCAL_TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss", Locale.ROOT);
@@ -46,10 +46,10 @@ public final class Humanize {
     /** Adds thousands separators: {@code 1385} becomes {@code 1,385}. */
     public static String commas(long value) {
         String digits = Long.toString(value);
-        int first = value < 0 ? 1 : 0;
+        int firstDigit = value < 0 ? 1 : 0;
         StringBuilder grouped = new StringBuilder(digits);
-        for (int at = digits.length() - 3; at > first; at -= 3) {
-            grouped.insert(at, ',');
+        for (int position = digits.length() - 3; position > firstDigit; position -= 3) {
+            grouped.insert(position, ',');
         }
         return grouped.toString();
     }
@@ -70,7 +70,7 @@ public final class Humanize {
      */
     public static String bytes(long value) {
         int unit = 0;
-        for (long rest = value; Long.compareUnsigned(rest, 1024) >= 0; rest >>>= 10) {
+        for (long quotient = value; Long.compareUnsigned(quotient, 1024) >= 0; quotient >>>= 10) {
             unit++;
         }
         if (unit == 0) {
@@ -86,22 +86,22 @@ public final class Humanize {
         if (nanos == NEVER) {
             return "never";
         }
-        if (style.isModern() && nanos < MILLISECOND) {
-            return goDuration(round(nanos, MICROSECOND));
+        if (style.isModern() && nanos < NANOS_PER_MILLI) {
+            return goDuration(round(nanos, NANOS_PER_MICRO));
         }
-        if (style.isModern() && nanos < SECOND) {
-            return goDuration(round(nanos, MILLISECOND));
+        if (style.isModern() && nanos < NANOS_PER_SECOND) {
+            return goDuration(round(nanos, NANOS_PER_MILLI));
         }
         return longDuration(nanos);
     }
 
     private static String longDuration(long nanos) {
-        long total = nanos / SECOND;
-        long years = total / YEAR;
-        long days = total % YEAR / DAY;
-        long hours = total % DAY / HOUR;
-        long minutes = total % HOUR / MINUTE;
-        long seconds = total % MINUTE;
+        long totalSeconds = nanos / NANOS_PER_SECOND;
+        long years = totalSeconds / SECONDS_PER_YEAR;
+        long days = totalSeconds % SECONDS_PER_YEAR / SECONDS_PER_DAY;
+        long hours = totalSeconds % SECONDS_PER_DAY / SECONDS_PER_HOUR;
+        long minutes = totalSeconds % SECONDS_PER_HOUR / SECONDS_PER_MINUTE;
+        long seconds = totalSeconds % SECONDS_PER_MINUTE;
         if (years > 0) {
             return years + "y" + days + "d" + hours + "h" + minutes + "m" + seconds + "s";
         }
@@ -114,7 +114,7 @@ public final class Humanize {
         if (minutes > 0) {
             return minutes + "m" + seconds + "s";
         }
-        return fixed(total + nanos % SECOND / 1e9, 2) + "s";
+        return fixed(totalSeconds + nanos % NANOS_PER_SECOND / 1e9, 2) + "s";
     }
 
     /**
@@ -153,7 +153,7 @@ public final class Humanize {
             return NEVER;
         }
         Duration difference = Duration.between(from, now);
-        if (difference.toSeconds() >= NEVER / SECOND) {
+        if (difference.toSeconds() >= NEVER / NANOS_PER_SECOND) {
             return NEVER;
         }
         return difference.toNanos();

@@ -18,15 +18,15 @@ public final class LinePlot {
     private final double min;
     private final double max;
     private final int rows;
-    private final int lowest;
+    private final int scaledMin;
 
     private LinePlot(double[] samples, double min, Layout layout) {
         this.layout = layout;
         this.samples = samples;
         this.min = min;
         this.max = Arrays.stream(samples).max().orElse(0);
-        this.lowest = round(min * ratio());
-        int span = round(max * ratio()) - lowest;
+        this.scaledMin = round(min * rowsPerUnit());
+        int span = round(max * rowsPerUnit()) - scaledMin;
         this.rows = span == 0 ? layout.height() : span;
     }
 
@@ -36,8 +36,8 @@ public final class LinePlot {
      * @param samples at least one value, none negative
      */
     public static String render(double[] samples, String caption, Layout layout) {
-        double[] all = interpolate(samples, layout.width());
-        return new LinePlot(all, Arrays.stream(all).min().orElse(0), layout).draw(caption);
+        double[] resampled = interpolate(samples, layout.width());
+        return new LinePlot(resampled, Arrays.stream(resampled).min().orElse(0), layout).draw(caption);
     }
 
     /** Renders a chart whose axis starts at 0 instead of the minimum value. */
@@ -47,18 +47,18 @@ public final class LinePlot {
 
     /** Resamples the values to one per column by linear interpolation. */
     private static double[] interpolate(double[] samples, int width) {
-        double[] all = new double[width];
+        double[] resampled = new double[width];
         double step = (double) (samples.length - 1) / (width - 1);
         for (int i = 0; i < width; i++) {
             double position = i == width - 1 ? samples.length - 1 : i * step;
             double before = samples[(int) Math.floor(position)];
             double after = samples[(int) Math.ceil(position)];
-            all[i] = before + (after - before) * (position - Math.floor(position));
+            resampled[i] = before + (after - before) * (position - Math.floor(position));
         }
-        return all;
+        return resampled;
     }
 
-    private double ratio() {
+    private double rowsPerUnit() {
         return max == min ? 1 : layout.height() / (max - min);
     }
 
@@ -68,7 +68,7 @@ public final class LinePlot {
 
     /** Returns the row of a value, counted from the top. */
     private int row(double value) {
-        return rows - (round(value * ratio()) - lowest);
+        return rows - (round(value * rowsPerUnit()) - scaledMin);
     }
 
     private String draw(String caption) {
@@ -102,7 +102,7 @@ public final class LinePlot {
     private int drawLabels(String[][] cells) {
         int offset = layout.offset();
         int length = layout.label().apply(max).length() + 1;
-        int labeledRows = max == min ? Math.max(0, layout.height() - lowest + 1) : rows + 1;
+        int labeledRows = max == min ? Math.max(0, layout.height() - scaledMin + 1) : rows + 1;
         for (int row = 0; row < labeledRows; row++) {
             String text = layout.label().apply(max - row * (max - min) / rows);
             cells[row][Math.max(0, offset - length)] = " ".repeat(length - text.length()) + text;

@@ -40,14 +40,14 @@ final class ModernTableRenderer {
 
     /** Returns, for each column, whether all its data cells are numeric. A column without data counts as numeric. */
     static boolean[] numericColumns(TextTable table) {
-        boolean[] numbers = new boolean[table.columns()];
-        Arrays.fill(numbers, true);
+        boolean[] numeric = new boolean[table.columns()];
+        Arrays.fill(numeric, true);
         for (Row row : table.rows()) {
             for (int column = 0; column < row.cells().size(); column++) {
-                numbers[column] &= row.cells().get(column).number();
+                numeric[column] &= row.cells().get(column).numeric();
             }
         }
-        return numbers;
+        return numeric;
     }
 
     private String draw() {
@@ -73,15 +73,15 @@ final class ModernTableRenderer {
 
     /** Appends the data rows, dropping a separator after the last one. */
     private void appendRows() {
-        boolean separate = false;
+        boolean separatorPending = false;
         for (Row row : table.rows()) {
             if (row.isSeparator()) {
-                separate = true;
+                separatorPending = true;
                 continue;
             }
-            if (separate) {
+            if (separatorPending) {
                 appendRule(box.middle());
-                separate = false;
+                separatorPending = false;
             }
             appendCells(row.cells());
         }
@@ -105,36 +105,37 @@ final class ModernTableRenderer {
 
     private int width() {
         int width = 1;
-        for (int column : widths) {
-            width += column + 3;
+        for (int columnWidth : widths) {
+            width += columnWidth + 3;
         }
         return width;
     }
 
     private void appendTitle() {
         int width = context.isTerminal() ? Math.min(width(), context.terminalWidth()) : width();
-        int available = Math.max(1, width - 4);
-        String line = box.horizontal().repeat(available + 2);
+        int availableWidth = Math.max(1, width - 4);
+        String line = box.horizontal().repeat(availableWidth + 2);
         appendUntruncated(
                 colorize(box.top().left()) + colorize(line) + colorize(box.top().right()));
-        for (String piece : wrapTitle(table.title(), available)) {
-            int free = available - TextTable.displayWidth(piece);
-            int after = free / 2;
-            appendUntruncated(colorize(box.vertical()) + " " + " ".repeat(free - after) + piece + " ".repeat(after)
-                    + " " + colorize(box.vertical()));
+        for (String piece : wrapTitle(table.title(), availableWidth)) {
+            int padding = availableWidth - TextTable.displayWidth(piece);
+            int rightPadding = padding / 2;
+            appendUntruncated(colorize(box.vertical()) + " " + " ".repeat(padding - rightPadding) + piece
+                    + " ".repeat(rightPadding) + " " + colorize(box.vertical()));
         }
     }
 
     /** Splits a title into lines that fit, without regard to word boundaries. */
-    private static List<String> wrapTitle(String title, int available) {
+    private static List<String> wrapTitle(String title, int availableWidth) {
         List<String> pieces = new ArrayList<>();
-        String rest = title.strip();
-        while (TextTable.displayWidth(rest) > available) {
-            String piece = truncate(rest, available);
+        String remainingTitle = title.strip();
+        while (TextTable.displayWidth(remainingTitle) > availableWidth) {
+            String piece = truncate(remainingTitle, availableWidth);
             pieces.add(piece.strip());
-            rest = rest.substring(Math.max(1, piece.length())).strip();
+            remainingTitle =
+                    remainingTitle.substring(Math.max(1, piece.length())).strip();
         }
-        pieces.add(rest);
+        pieces.add(remainingTitle);
         return pieces;
     }
 
@@ -160,14 +161,14 @@ final class ModernTableRenderer {
      * Appends one output line of a row.
      *
      * @param cells the lines of each cell
-     * @param number index of the line
+     * @param lineIndex index of the line
      */
-    private void appendLine(List<List<String>> cells, int number) {
+    private void appendLine(List<List<String>> cells, int lineIndex) {
         LineBuilder text = new LineBuilder();
         for (int column = 0; column < widths.length; column++) {
             boolean isEmpty =
-                    column >= cells.size() || number >= cells.get(column).size();
-            String content = isEmpty ? "" : cells.get(column).get(number);
+                    column >= cells.size() || lineIndex >= cells.get(column).size();
+            String content = isEmpty ? "" : cells.get(column).get(lineIndex);
             String padding = " ".repeat(widths[column] - TextTable.displayWidth(content));
             text.border(box.vertical());
             text.text(" " + (rightAligned[column] ? padding + content : content + padding) + " ", widths[column] + 2);
@@ -231,13 +232,13 @@ final class ModernTableRenderer {
 
         void flush() {
             boolean truncated = context.isTerminal() && width > context.terminalWidth();
-            int available = truncated ? context.terminalWidth() - TextTable.displayWidth(TRUNCATION_MARK) : width;
+            int availableWidth = truncated ? context.terminalWidth() - TextTable.displayWidth(TRUNCATION_MARK) : width;
             for (int index = 0; index < pieces.size(); index++) {
                 String piece = pieces.get(index);
                 int columns = pieceWidths.getInt(index);
-                String shown = columns <= available ? piece : truncate(piece, available);
-                out.append(borders.getBoolean(index) ? colorize(shown) : shown);
-                available = Math.max(0, available - columns);
+                String visibleText = columns <= availableWidth ? piece : truncate(piece, availableWidth);
+                out.append(borders.getBoolean(index) ? colorize(visibleText) : visibleText);
+                availableWidth = Math.max(0, availableWidth - columns);
             }
             out.append(truncated ? TRUNCATION_MARK : "").append('\n');
         }

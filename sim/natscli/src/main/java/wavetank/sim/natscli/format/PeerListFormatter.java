@@ -54,19 +54,19 @@ public final class PeerListFormatter {
             return names;
         }
         List<String[]> labels = new ArrayList<>();
-        int shortest = Integer.MAX_VALUE;
+        int minLabelCount = Integer.MAX_VALUE;
         for (String name : names) {
             String[] parts = name.split("\\.", -1);
             labels.add(parts);
-            shortest = Math.min(shortest, parts.length);
+            minLabelCount = Math.min(minLabelCount, parts.length);
         }
-        int common = 0;
-        while (common < shortest - 1 && shareLabelFromEnd(labels, common + 1)) {
-            common++;
+        int sharedLabels = 0;
+        while (sharedLabels < minLabelCount - 1 && shareLabelFromEnd(labels, sharedLabels + 1)) {
+            sharedLabels++;
         }
         List<String> compacted = new ArrayList<>();
         for (String[] parts : labels) {
-            compacted.add(String.join(".", List.of(parts).subList(0, parts.length - common)));
+            compacted.add(String.join(".", List.of(parts).subList(0, parts.length - sharedLabels)));
         }
         return compacted;
     }

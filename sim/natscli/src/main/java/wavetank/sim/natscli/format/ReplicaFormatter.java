@@ -11,27 +11,27 @@ public final class ReplicaFormatter {
     /** Formats a stream replica. */
     public static String formatStreamReplica(PeerInfo replica, CliStyle style) {
         return replica.name()
-                + state(replica)
+                + stateSuffix(replica)
                 + (replica.offline() ? ", OFFLINE" : "")
-                + seen(replica, style)
-                + lag(replica);
+                + lastSeenSuffix(replica, style)
+                + lagSuffix(replica);
     }
 
     /** Formats a consumer replica. The real CLI omits the offline flag and the lag here. */
     public static String formatConsumerReplica(PeerInfo replica, CliStyle style) {
-        return replica.name() + state(replica) + seen(replica, style);
+        return replica.name() + stateSuffix(replica) + lastSeenSuffix(replica, style);
     }
 
-    private static String state(PeerInfo replica) {
+    private static String stateSuffix(PeerInfo replica) {
         return replica.current() ? ", current" : ", outdated";
     }
 
-    private static String seen(PeerInfo replica, CliStyle style) {
-        boolean never = replica.activeNanos() <= 0 || replica.activeNanos() == Humanize.NEVER;
-        return never ? ", not seen" : ", seen " + Humanize.duration(style, replica.activeNanos()) + " ago";
+    private static String lastSeenSuffix(PeerInfo replica, CliStyle style) {
+        boolean neverSeen = replica.activeNanos() <= 0 || replica.activeNanos() == Humanize.NEVER;
+        return neverSeen ? ", not seen" : ", seen " + Humanize.duration(style, replica.activeNanos()) + " ago";
     }
 
-    private static String lag(PeerInfo replica) {
+    private static String lagSuffix(PeerInfo replica) {
         if (replica.lag() == 0) {
             return "";
         }

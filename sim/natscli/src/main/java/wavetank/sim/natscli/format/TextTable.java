@@ -15,9 +15,9 @@ public final class TextTable {
     /**
      * One cell.
      *
-     * @param number whether the value was a number rather than a string
+     * @param numeric whether the value was a number rather than a string
      */
-    public record Cell(String text, boolean number) {
+    public record Cell(String text, boolean numeric) {
         static Cell of(Object value) {
             if (value instanceof Cell cell) {
                 return cell;

@@ -114,24 +114,24 @@ public final class KvBucket {
 
     /** Returns the entry of a key at a revision (0 for the latest). Fails if it is missing or a delete marker. */
     public KvEntry get(String key, long revision) throws CommandException {
-        return entry(key, revision).filter(KvEntry::hasValue).orElseThrow(() -> CommandException.of(KEY_NOT_FOUND));
+        return findEntry(key, revision).filter(KvEntry::hasValue).orElseThrow(() -> CommandException.of(KEY_NOT_FOUND));
     }
 
-    private Optional<KvEntry> entry(String key, long revision) throws CommandException {
+    private Optional<KvEntry> findEntry(String key, long revision) throws CommandException {
         checkKey(key);
         StreamConfig config = stream.config();
         Optional<ApiResponse.StoredMessage> message = config.allowDirect()
                 ? natsGo.findMessageDirect(config.name(), revision, readPrefix + key)
                 : natsGo.findMessage(config.name(), revision, readPrefix + key);
         return message.filter(found -> found.subject().equals(readPrefix + key))
-                .map(found -> entry(found.subject(), found.seq(), found.headers(), found.data(), found.time()));
+                .map(found -> toEntry(found.subject(), found.seq(), found.headers(), found.data(), found.time()));
     }
 
-    private KvEntry entry(String subject, long revision, Headers headers, Payload value, Instant created) {
-        String marker = headers.get("Nats-Marker-Reason");
-        Operation operation = marker.isEmpty()
+    private KvEntry toEntry(String subject, long revision, Headers headers, Payload value, Instant created) {
+        String markerReason = headers.get("Nats-Marker-Reason");
+        Operation operation = markerReason.isEmpty()
                 ? OPERATIONS.getOrDefault(headers.get(OPERATION_HEADER), Operation.PUT)
-                : MARKER_OPERATIONS.getOrDefault(marker, Operation.PUT);
+                : MARKER_OPERATIONS.getOrDefault(markerReason, Operation.PUT);
         return new KvEntry(name, subject.substring(readPrefix.length()), revision, created, operation, value);
     }
 
@@ -155,7 +155,7 @@ public final class KvBucket {
                 session,
                 natsGo,
                 options,
-                (message, delivery) -> listener.accept(entry(
+                (message, delivery) -> listener.accept(toEntry(
                         message.subject(),
                         delivery.streamSeq(),
                         message.headers(),
@@ -192,12 +192,12 @@ public final class KvBucket {
         if (error.isEmpty()) {
             return;
         }
-        Optional<KvEntry> last = entry(key, 0);
-        if (last.isEmpty() || last.get().hasValue()) {
+        Optional<KvEntry> lastEntry = findEntry(key, 0);
+        if (lastEntry.isEmpty() || lastEntry.get().hasValue()) {
             boolean exists = error.get().errCode() == WRONG_LAST_SEQUENCE;
             throw publishError(error.get(), exists ? ": key exists" : "");
         }
-        publish(key, withTtl(expectedRevisionHeader(last.get().revision()), ttl), value);
+        publish(key, withTtl(expectedRevisionHeader(lastEntry.get().revision()), ttl), value);
     }
 
     void delete(String key) throws CommandException {

@@ -27,7 +27,7 @@ public final class KvBucketActions {
         NatsGoClient natsGo = connectNatsGo(session);
         KvBucket.checkName(name);
         StreamConfig config = flags.toNewConfig(name);
-        checkAccount(natsGo, config);
+        requestAccountInfo(natsGo, config);
         Optional<ApiError> error = natsGo.createStream(config);
         if (error.isPresent()) {
             if (error.get().errCode() == STREAM_NAME_IN_USE) {
@@ -37,7 +37,7 @@ public final class KvBucketActions {
             }
             throw createError(name, error.get());
         }
-        return show(session, natsGo.streamInfo(config.name()));
+        return printBucketInfo(session, natsGo.streamInfo(config.name()));
     }
 
     /** Converts a stream creation error as nats.go does. A name that is already in use has its own message. */
@@ -51,10 +51,10 @@ public final class KvBucketActions {
     }
 
     /** Requests the account information as many times as nats.go does. */
-    private static void checkAccount(NatsGoClient natsGo, StreamConfig config) throws CommandException {
-        natsGo.checkAccount();
-        if (KvBucketFlags.hasMarkers(config)) {
-            natsGo.checkAccount();
+    private static void requestAccountInfo(NatsGoClient natsGo, StreamConfig config) throws CommandException {
+        natsGo.requestAccountInfo();
+        if (KvBucketFlags.usesPerKeyTtl(config)) {
+            natsGo.requestAccountInfo();
         }
     }
 
@@ -64,9 +64,9 @@ public final class KvBucketActions {
         NatsGoClient natsGo = bucket.natsGo();
         String stream = KvBucket.streamName(bucket.name());
         StreamConfig config = flags.toEditedConfig(natsGo.streamInfo(stream).config(), bucket.name());
-        checkAccount(natsGo, config);
+        requestAccountInfo(natsGo, config);
         natsGo.updateStream(config);
-        return show(session, natsGo.streamInfo(stream));
+        return printBucketInfo(session, natsGo.streamInfo(stream));
     }
 
     static int info(CliSession session) throws CommandException {
@@ -75,7 +75,7 @@ public final class KvBucketActions {
                 ? promptForBucket(session, KvBucket::isBucket, KvBucket::withoutPrefix, "no KV buckets found")
                 : argument;
         KvBucket bucket = KvBucket.open(session, name);
-        return show(session, bucket.natsGo().streamInfo(KvBucket.streamName(bucket.name())));
+        return printBucketInfo(session, bucket.natsGo().streamInfo(KvBucket.streamName(bucket.name())));
     }
 
     /**
@@ -99,7 +99,7 @@ public final class KvBucketActions {
         return session.choose("Select a Bucket", options);
     }
 
-    private static int show(CliSession session, StreamInfo stream) {
+    private static int printBucketInfo(CliSession session, StreamInfo stream) {
         session.print(KvBucketReport.render(stream, session.reportContext()));
         return 0;
     }
@@ -163,9 +163,13 @@ public final class KvBucketActions {
         }
         for (KvEntry entry : bucket.readAll(bucket.watchOptions(">", DeliverPolicy.LAST_PER_SUBJECT))) {
             if (!entry.hasValue()) {
-                boolean isOld = entry.created().isBefore(session.now().minusSeconds(MARKER_RETENTION_MINUTES * 60));
+                boolean markerExpired =
+                        entry.created().isBefore(session.now().minusSeconds(MARKER_RETENTION_MINUTES * 60));
                 bucket.natsGo()
-                        .purge(KvBucket.streamName(bucket.name()), bucket.subjectFilter(entry.key()), isOld ? 0 : 1);
+                        .purge(
+                                KvBucket.streamName(bucket.name()),
+                                bucket.subjectFilter(entry.key()),
+                                markerExpired ? 0 : 1);
             }
         }
         return 0;

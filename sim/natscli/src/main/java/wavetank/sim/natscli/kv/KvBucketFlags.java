@@ -28,7 +28,7 @@ final class KvBucketFlags {
     private static final int MAX_HISTORY = 64;
     private static final int INT_BITS = 32;
     private static final int LONG_BITS = 64;
-    private static final long DUPLICATE_WINDOW = 2 * Micros.MINUTE * Micros.NANOS_PER_MICRO;
+    private static final long DUPLICATE_WINDOW_NANOS = 2 * Micros.MINUTE * Micros.NANOS_PER_MICRO;
 
     private final ParsedArgs args;
     private final int history;
@@ -69,7 +69,7 @@ final class KvBucketFlags {
     }
 
     /** Returns whether the bucket uses per-key TTLs, which older servers do not support. */
-    static boolean hasMarkers(StreamConfig config) {
+    static boolean usesPerKeyTtl(StreamConfig config) {
         return config.subjectDeleteMarkerTtlNanos() > 0;
     }
 
@@ -97,14 +97,14 @@ final class KvBucketFlags {
         return deriveAndBuild(config, bucket);
     }
 
-    StreamConfig toEditedConfig(StreamConfig before, String bucket) {
-        StreamConfigBuilder config = before.toBuilder()
-                .maxMsgsPerSubject(args.isExplicit("history") ? history : before.maxMsgsPerSubject())
-                .maxMsgSize(args.isExplicit("max-value-size") ? maxValueSize : before.maxMsgSize())
-                .maxBytes(args.isExplicit("max-bucket-size") ? maxBucketSize : before.maxBytes())
-                .numReplicas(args.isExplicit("replicas") ? (int) args.number("replicas") : before.numReplicas())
-                .mirror(args.isTrue("no-mirror") ? null : before.mirror());
-        List<StreamSource> sources = new ArrayList<>(before.sources());
+    StreamConfig toEditedConfig(StreamConfig oldConfig, String bucket) {
+        StreamConfigBuilder config = oldConfig.toBuilder()
+                .maxMsgsPerSubject(args.isExplicit("history") ? history : oldConfig.maxMsgsPerSubject())
+                .maxMsgSize(args.isExplicit("max-value-size") ? maxValueSize : oldConfig.maxMsgSize())
+                .maxBytes(args.isExplicit("max-bucket-size") ? maxBucketSize : oldConfig.maxBytes())
+                .numReplicas(args.isExplicit("replicas") ? (int) args.number("replicas") : oldConfig.numReplicas())
+                .mirror(args.isTrue("no-mirror") ? null : oldConfig.mirror());
+        List<StreamSource> sources = new ArrayList<>(oldConfig.sources());
         sources.addAll(sources(bucket));
         config.sources(sources);
         applyFlags(config);
@@ -145,11 +145,13 @@ final class KvBucketFlags {
     /** Sets the fields that are derived from other fields, then builds the configuration. */
     private static StreamConfig deriveAndBuild(StreamConfigBuilder config, String bucket) {
         boolean isMirror = config.mirror() != null;
-        config.subjects(isMirror ? List.of() : List.of(subjects(bucket)));
+        config.subjects(isMirror ? List.of() : List.of(keySubjectFilter(bucket)));
         config.mirrorDirect(isMirror);
         config.allowMsgTtl(config.subjectDeleteMarkerTtlNanos() > 0);
         config.duplicateWindowNanos(
-                config.maxAgeNanos() > 0 ? Math.min(DUPLICATE_WINDOW, config.maxAgeNanos()) : DUPLICATE_WINDOW);
+                config.maxAgeNanos() > 0
+                        ? Math.min(DUPLICATE_WINDOW_NANOS, config.maxAgeNanos())
+                        : DUPLICATE_WINDOW_NANOS);
         return config.build();
     }
 
@@ -157,7 +159,8 @@ final class KvBucketFlags {
         List<StreamSource> sources = new ArrayList<>();
         for (String name : args.strings("source")) {
             String origin = KvBucket.withoutPrefix(name);
-            sources.add(toStreamSource(origin, "", List.of(new SubjectTransform(subjects(origin), subjects(bucket)))));
+            sources.add(toStreamSource(
+                    origin, "", List.of(new SubjectTransform(keySubjectFilter(origin), keySubjectFilter(bucket)))));
         }
         return sources;
     }
@@ -168,7 +171,7 @@ final class KvBucketFlags {
         return new StreamSource(stream, 0, ApiTime.ZERO, "", transforms, external);
     }
 
-    private static String subjects(String bucket) {
+    private static String keySubjectFilter(String bucket) {
         return "$KV." + bucket + ".>";
     }
 }

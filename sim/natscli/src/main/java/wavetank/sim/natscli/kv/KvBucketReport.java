@@ -46,19 +46,19 @@ final class KvBucketReport {
     }
 
     private void addConfiguration() {
-        long marker = config.subjectDeleteMarkerTtlNanos();
+        long markerTtlNanos = config.subjectDeleteMarkerTtlNanos();
         columns.section("Configuration")
                 .row("Bucket Name", bucketName(config.name()))
                 .row("History Kept", Humanize.commas(config.maxMsgsPerSubject()))
                 .row("Values Stored", Humanize.commas(info.state().messages()))
                 .row("Compressed", Boolean.toString(config.compression().equals("s2")))
-                .row("Per-Key TTL Supported", Boolean.toString(marker > 0))
-                .rowIf(marker > 0, "Limit Marker TTL", duration(marker))
+                .row("Per-Key TTL Supported", Boolean.toString(markerTtlNanos > 0))
+                .rowIf(markerTtlNanos > 0, "Limit Marker TTL", duration(markerTtlNanos))
                 .row("Backing Store Kind", "JetStream")
                 .rowIfNotEmpty("Description", config.description())
                 .row("Bucket Size", Humanize.bytes(info.state().bytes()))
-                .row("Maximum Bucket Size", ApiValueFormatter.byteLimit(config.maxBytes()))
-                .row("Maximum Value Size", ApiValueFormatter.byteLimit(config.maxMsgSize()))
+                .row("Maximum Bucket Size", ApiValueFormatter.formatByteLimit(config.maxBytes()))
+                .row("Maximum Value Size", ApiValueFormatter.formatByteLimit(config.maxMsgSize()))
                 .row("Maximum Age", config.maxAgeNanos() <= 0 ? "unlimited" : duration(config.maxAgeNanos()))
                 .row("JetStream Stream", config.name())
                 .row("Storage", ApiValueFormatter.format(config.storage()));

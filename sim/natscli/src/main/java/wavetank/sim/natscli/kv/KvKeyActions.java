@@ -27,18 +27,18 @@ public final class KvKeyActions {
 
     static int put(CliSession session) throws CommandException {
         openBucket(session).put(key(session), readValue(session));
-        return echo(session);
+        return echoValue(session);
     }
 
     static int create(CliSession session) throws CommandException {
         openBucket(session).create(key(session), readValue(session), ttl(session));
-        return echo(session);
+        return echoValue(session);
     }
 
     static int update(CliSession session) throws CommandException {
         openBucket(session)
                 .update(key(session), readValue(session), session.args().numberArgument("revision"));
-        return echo(session);
+        return echoValue(session);
     }
 
     /** Returns the value argument or, if it is absent, all of stdin. */
@@ -61,7 +61,7 @@ public final class KvKeyActions {
     }
 
     /** Prints the value argument. Like the real CLI, it does not echo a value read from stdin. */
-    private static int echo(CliSession session) {
+    private static int echoValue(CliSession session) {
         session.printLine(session.args().argument("value"));
         return 0;
     }
@@ -87,17 +87,17 @@ public final class KvKeyActions {
     /** Writes an old revision's value again. Fails if the key changes concurrently. */
     static int revert(CliSession session) throws CommandException {
         KvBucket bucket = openBucket(session);
-        List<KvEntry> history = history(session, bucket);
+        List<KvEntry> history = readHistory(session, bucket);
         long revision = session.args().numberArgument("revision");
-        KvEntry old = bucket.get(key(session), revision);
+        KvEntry oldEntry = bucket.get(key(session), revision);
         if (!session.args().isTrue("force")) {
-            session.print("Revision: " + revision + "\n\n" + KvTables.toPrintable(old.value()) + "\n\n");
+            session.print("Revision: " + revision + "\n\n" + KvTables.toPrintable(oldEntry.value()) + "\n\n");
             if (!Confirmations.confirm(session, "Really revert to revision " + revision)) {
                 return 0;
             }
         }
-        long last = history.get(history.size() - 1).revision();
-        bucket.update(key(session), old.value(), last);
+        long latestRevision = history.get(history.size() - 1).revision();
+        bucket.update(key(session), oldEntry.value(), latestRevision);
         return history(session);
     }
 
@@ -117,12 +117,12 @@ public final class KvKeyActions {
 
     static int history(CliSession session) throws CommandException {
         KvBucket bucket = openBucket(session);
-        session.print(
-                KvTables.renderHistory(bucket.name(), key(session), history(session, bucket), session.reportContext()));
+        session.print(KvTables.renderHistory(
+                bucket.name(), key(session), readHistory(session, bucket), session.reportContext()));
         return 0;
     }
 
-    private static List<KvEntry> history(CliSession session, KvBucket bucket) throws CommandException {
+    private static List<KvEntry> readHistory(CliSession session, KvBucket bucket) throws CommandException {
         List<KvEntry> entries = bucket.readAll(bucket.watchOptions(key(session), DeliverPolicy.ALL));
         if (entries.isEmpty()) {
             throw CommandException.of(KvBucket.KEY_NOT_FOUND);
@@ -143,8 +143,9 @@ public final class KvKeyActions {
         } catch (CommandException e) {
             throw e.withContext("unable to load bucket");
         }
-        OrderedPushConsumer.WatchOptions last = bucket.watchOptions(keyPattern(args), DeliverPolicy.LAST_PER_SUBJECT);
-        List<KvEntry> keys = bucket.readAll(last.withoutBodies()).stream()
+        OrderedPushConsumer.WatchOptions latestPerKey =
+                bucket.watchOptions(keyPattern(args), DeliverPolicy.LAST_PER_SUBJECT);
+        List<KvEntry> keys = bucket.readAll(latestPerKey.withoutBodies()).stream()
                 .filter(KvEntry::hasValue)
                 .toList();
         if (args.isTrue("verbose")) {
@@ -170,9 +171,9 @@ public final class KvKeyActions {
     static int watch(CliSession session) throws CommandException {
         ParsedArgs args = session.args();
         KvBucket bucket = openBucket(session);
-        boolean deletes = args.isTrue("deletes");
+        boolean showDeletes = args.isTrue("deletes");
         bucket.watch(watchOptions(bucket, args), entry -> {
-                    if (deletes || entry.hasValue()) {
+                    if (showDeletes || entry.hasValue()) {
                         session.printLine(formatEntry(session, entry));
                     }
                 })

@@ -43,20 +43,20 @@ final class ObjectActions {
         Optional<ObjectBucket.Entry> existing =
                 store.find(name).filter(entry -> !entry.object().deleted());
         if (existing.isPresent() && !args.isTrue("force")) {
-            show(session, existing.get());
+            printObjectInfo(session, existing.get());
             session.printLine("");
             if (!Confirmations.confirm(session, "Replace existing file " + store.name() + " > " + name)) {
                 return 0;
             }
         }
-        long chunk = args.number("chunk-size") > 0 ? args.number("chunk-size") : DEFAULT_CHUNK_BYTES;
+        long chunkSize = args.number("chunk-size") > 0 ? args.number("chunk-size") : DEFAULT_CHUNK_BYTES;
         Headers headers = PublishAction.parseHeaders(session, args.strings("header"), 1);
         ObjectInfo template =
-                new ObjectInfo(store.name(), name, args.string("description"), headers, chunk, "", 0, 0, "", false);
+                new ObjectInfo(store.name(), name, args.string("description"), headers, chunkSize, "", 0, 0, "", false);
         ObjectInfo stored = store.put(
                 template, file.isEmpty() ? KvKeyActions.readStdin(session).toBytes() : readFile(session, file));
         session.printLine("");
-        return show(session, new ObjectBucket.Entry(stored, session.now()));
+        return printObjectInfo(session, new ObjectBucket.Entry(stored, session.now()));
     }
 
     private static byte[] readFile(CliSession session, String file) throws CommandException {
@@ -72,7 +72,7 @@ final class ObjectActions {
         ObjectBucket store = openStore(session);
         ObjectInfo object = store.get(args.argument("file")).object();
         ByteArrayOutputStream content = new ByteArrayOutputStream();
-        OrderedPushConsumer chunks = store.fetch(object, content::writeBytes);
+        OrderedPushConsumer chunkReader = store.fetch(object, content::writeBytes);
         String target = args.string("output").isEmpty() ? baseName(object.name()) : args.string("output");
         String path = session.files().absolutePath(target);
         if (session.files().exists(path)
@@ -81,7 +81,7 @@ final class ObjectActions {
             return 0;
         }
         Instant start = session.now();
-        chunks.drainAndDeleteAsync();
+        chunkReader.drainAndDeleteAsync();
         try {
             session.files().writeBytes(path, content.toByteArray());
         } catch (IOException e) {
@@ -109,14 +109,14 @@ final class ObjectActions {
         }
         store.delete(name);
         session.printLine("Removed " + store.name() + " > " + name);
-        return ObjectBucketActions.show(session, store.streamInfo());
+        return ObjectBucketActions.printBucketInfo(session, store.streamInfo());
     }
 
     static int info(CliSession session, ObjectBucket store) throws CommandException {
-        return show(session, store.get(session.args().argument("file")));
+        return printObjectInfo(session, store.get(session.args().argument("file")));
     }
 
-    private static int show(CliSession session, ObjectBucket.Entry entry) {
+    private static int printObjectInfo(CliSession session, ObjectBucket.Entry entry) {
         session.print(ObjectReport.renderObject(entry.object(), entry.modified(), session.reportContext()));
         return 0;
     }

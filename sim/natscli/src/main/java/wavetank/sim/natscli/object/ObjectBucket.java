@@ -141,14 +141,14 @@ final class ObjectBucket {
     }
 
     /** Starts reading an object's chunks. */
-    OrderedPushConsumer fetch(ObjectInfo object, Consumer<byte[]> chunks) throws CommandException {
+    OrderedPushConsumer fetch(ObjectInfo object, Consumer<byte[]> onChunk) throws CommandException {
         OrderedPushConsumer.WatchOptions options =
                 new OrderedPushConsumer.WatchOptions(stream, chunkSubject(name, object.id()), DeliverPolicy.ALL);
         return OrderedPushConsumer.start(
                 session,
                 natsGo,
                 options,
-                (message, delivery) -> chunks.accept(message.payload().toBytes()));
+                (message, delivery) -> onChunk.accept(message.payload().toBytes()));
     }
 
     /** Watches for object changes, starting with the stored metadata that {@code deliverPolicy} selects. */

@@ -42,26 +42,26 @@ final class ObjectBucketActions {
         if (error.isPresent()) {
             throw KvBucketActions.createError(name, error.get());
         }
-        return show(session, natsGo.streamInfo(ObjectBucket.streamName(name)));
+        return printBucketInfo(session, natsGo.streamInfo(ObjectBucket.streamName(name)));
     }
 
     static int edit(CliSession session) throws CommandException {
         ParsedArgs args = session.args();
         long maxBytes = maxBytes(args);
         ObjectBucket store = ObjectBucket.open(session, args.argument("bucket"));
-        StreamConfig before = store.streamInfo().config();
+        StreamConfig oldConfig = store.streamInfo().config();
         StreamConfigBuilder config = baseConfig(store.name())
-                .description(before.description())
-                .maxAgeNanos(before.maxAgeNanos())
-                .storage(before.storage())
-                .compression(before.compression())
-                .metadata(before.metadata())
-                .placement(before.placement())
-                .maxBytes(args.isExplicit("max-bucket-size") ? maxBytes : before.maxBytes())
-                .numReplicas(args.isExplicit("replicas") ? (int) args.number("replicas") : before.numReplicas());
+                .description(oldConfig.description())
+                .maxAgeNanos(oldConfig.maxAgeNanos())
+                .storage(oldConfig.storage())
+                .compression(oldConfig.compression())
+                .metadata(oldConfig.metadata())
+                .placement(oldConfig.placement())
+                .maxBytes(args.isExplicit("max-bucket-size") ? maxBytes : oldConfig.maxBytes())
+                .numReplicas(args.isExplicit("replicas") ? (int) args.number("replicas") : oldConfig.numReplicas());
         applyFlags(config, args);
         store.natsGo().updateStream(config.build());
-        return show(session, store.streamInfo());
+        return printBucketInfo(session, store.streamInfo());
     }
 
     private static long maxBytes(ParsedArgs args) throws CommandException {
@@ -128,7 +128,9 @@ final class ObjectBucketActions {
                         session, ObjectBucket::isStore, ObjectBucket::withoutPrefix, "no Object buckets found\n")
                 : argument;
         ObjectBucket store = ObjectBucket.open(session, name);
-        return args.hasArgument("file") ? ObjectActions.info(session, store) : show(session, store.streamInfo());
+        return args.hasArgument("file")
+                ? ObjectActions.info(session, store)
+                : printBucketInfo(session, store.streamInfo());
     }
 
     static int del(CliSession session) throws CommandException {
@@ -157,10 +159,10 @@ final class ObjectBucketActions {
         StreamConfigBuilder config = store.streamInfo().config().toBuilder().sealed(true);
         store.natsGo().updateStream(config.build());
         session.printLine(name + " has been sealed");
-        return show(session, store.streamInfo());
+        return printBucketInfo(session, store.streamInfo());
     }
 
-    static int show(CliSession session, StreamInfo stream) {
+    static int printBucketInfo(CliSession session, StreamInfo stream) {
         session.print(ObjectReport.renderStore(stream, session.reportContext()));
         return 0;
     }

@@ -42,7 +42,7 @@ final class ObjectReport {
                                 : Humanize.duration(context.style(), config.maxAgeNanos()))
                 .row("Sealed", Boolean.toString(config.sealed()))
                 .row("Size", Humanize.bytes(info.state().bytes()))
-                .row("Maximum Bucket Size", ApiValueFormatter.byteLimit(config.maxBytes()))
+                .row("Maximum Bucket Size", ApiValueFormatter.formatByteLimit(config.maxBytes()))
                 .row("Storage", ApiValueFormatter.format(config.storage()))
                 .row("Backing Store Kind", "JetStream")
                 .row("JetStream Stream", config.name());
@@ -64,10 +64,10 @@ final class ObjectReport {
     }
 
     private static void addList(ColumnBlock columns, String label, List<String> items) {
-        String first = label;
+        String rowLabel = label;
         for (String value : items) {
-            columns.row(first, value);
-            first = "";
+            columns.row(rowLabel, value);
+            rowLabel = "";
         }
     }
 
@@ -89,11 +89,11 @@ final class ObjectReport {
 
     /** Converts a digest from {@code SHA-256=<Base64>} to {@code SHA-256 <hex>}. */
     private static String formatDigest(String digest) {
-        int end = digest.indexOf('=');
-        return end < 0
+        int equalsIndex = digest.indexOf('=');
+        return equalsIndex < 0
                 ? digest
-                : digest.substring(0, end) + " "
-                        + HexFormat.of().formatHex(Base64.getUrlDecoder().decode(digest.substring(end + 1)));
+                : digest.substring(0, equalsIndex) + " "
+                        + HexFormat.of().formatHex(Base64.getUrlDecoder().decode(digest.substring(equalsIndex + 1)));
     }
 
     /** Renders the bucket list, sorted by size, and a blank line. */

@@ -48,8 +48,8 @@ public final class ScriptedPrompter implements Prompter {
 
     @Override
     public String input(Input question) {
-        String scripted = next(question.message());
-        String value = scripted.isEmpty() ? question.defaultValue() : scripted;
+        String scriptedAnswer = nextAnswer(question.message());
+        String value = scriptedAnswer.isEmpty() ? question.defaultValue() : scriptedAnswer;
         if (value.isEmpty() && question.required()) {
             throw new ScriptMismatchException("prompt \"" + question.message() + "\" requires a non-empty answer");
         }
@@ -59,30 +59,30 @@ public final class ScriptedPrompter implements Prompter {
 
     @Override
     public boolean confirm(Confirm question) {
-        String scripted = next(question.message());
-        boolean value = parseConfirmation(question, scripted);
-        print(question.message() + (question.defaultValue() ? " (Y/n) " : " (y/N) ") + scripted);
+        String scriptedAnswer = nextAnswer(question.message());
+        boolean value = parseConfirmation(question, scriptedAnswer);
+        print(question.message() + (question.defaultValue() ? " (Y/n) " : " (y/N) ") + scriptedAnswer);
         return value;
     }
 
-    private static boolean parseConfirmation(Confirm question, String scripted) {
-        return switch (scripted.toLowerCase(Locale.ROOT)) {
+    private static boolean parseConfirmation(Confirm question, String scriptedAnswer) {
+        return switch (scriptedAnswer.toLowerCase(Locale.ROOT)) {
             case "" -> question.defaultValue();
             case "y", "yes" -> true;
             case "n", "no" -> false;
             default ->
-                throw new ScriptMismatchException("invalid answer \"" + scripted + "\" to prompt \""
+                throw new ScriptMismatchException("invalid answer \"" + scriptedAnswer + "\" to prompt \""
                         + question.message() + "\": expected y, n or an empty string");
         };
     }
 
     @Override
     public String select(Select question) {
-        String scripted = next(question.message());
-        String value = scripted.isEmpty() ? question.defaultOption() : scripted;
+        String scriptedAnswer = nextAnswer(question.message());
+        String value = scriptedAnswer.isEmpty() ? question.defaultOption() : scriptedAnswer;
         if (!question.options().contains(value)) {
-            throw new ScriptMismatchException("invalid answer \"" + scripted + "\" to prompt \"" + question.message()
-                    + "\": expected one of " + String.join(", ", question.options()));
+            throw new ScriptMismatchException("invalid answer \"" + scriptedAnswer + "\" to prompt \""
+                    + question.message() + "\": expected one of " + String.join(", ", question.options()));
         }
         print(question.message() + " " + value);
         return value;
@@ -94,7 +94,7 @@ public final class ScriptedPrompter implements Prompter {
         return line == null ? "" : line + "\n";
     }
 
-    private String next(String message) {
+    private String nextAnswer(String message) {
         String value = script.poll();
         if (value == null) {
             throw new ScriptMismatchException("no scripted answer left for prompt \"" + message + "\"");

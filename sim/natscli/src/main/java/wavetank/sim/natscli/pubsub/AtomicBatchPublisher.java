@@ -36,7 +36,7 @@ final class AtomicBatchPublisher {
     }
 
     void run() throws CommandException {
-        if (!bodies.isByLine()) {
+        if (!bodies.readsStdinByLine()) {
             throw CommandException.of("atomic batch publishing requires JetStream and STDIN with --send-on=newline");
         }
         JsmClient api = new JsmClient(session);
@@ -58,14 +58,14 @@ final class AtomicBatchPublisher {
             throw CommandException.of(
                     "atomic publishing is not allowed for stream " + stream + " with subject " + subject);
         }
-        commit(subject);
+        sendBatch(subject);
     }
 
-    private void add(String line, int number) throws CommandException {
-        String subject = MessageTemplates.expandOrKeep(session, "subject", args.argument("subject"), number);
-        Payload body = Payload.of(MessageTemplates.expandOrKeep(session, "body", line, number));
-        messages.add(
-                new BatchMessage(subject, PublishAction.parseHeaders(session, args.strings("header"), number), body));
+    private void add(String line, int messageNumber) throws CommandException {
+        String subject = MessageTemplates.expandOrKeep(session, "subject", args.argument("subject"), messageNumber);
+        Payload body = Payload.of(MessageTemplates.expandOrKeep(session, "body", line, messageNumber));
+        messages.add(new BatchMessage(
+                subject, PublishAction.parseHeaders(session, args.strings("header"), messageNumber), body));
         if (!args.isTrue("quiet")) {
             session.log("Adding " + body.size() + " bytes to batch on subject " + GoText.quote(subject));
         }
@@ -75,10 +75,10 @@ final class AtomicBatchPublisher {
      * Sends the batch. The first message is sent as a request, so that the command fails early if the stream rejects
      * batches. As in the real CLI, the commit message carries only the body of the last line, without user headers.
      */
-    private void commit(String subject) throws CommandException {
+    private void sendBatch(String subject) throws CommandException {
         String id = session.uniqueId(ID_LENGTH);
-        int last = messages.size();
-        for (int i = 1; i < last; i++) {
+        int lastSequence = messages.size();
+        for (int i = 1; i < lastSequence; i++) {
             BatchMessage message = messages.get(i - 1);
             Headers headers = message.headers().with("Nats-Batch-Id", id).with("Nats-Batch-Sequence", "" + i);
             if (i > 1) {
@@ -90,10 +90,11 @@ final class AtomicBatchPublisher {
                 PublishAction.parseAck(response);
             }
         }
-        Headers headers =
-                Headers.of("Nats-Batch-Commit", "1").with("Nats-Batch-Id", id).with("Nats-Batch-Sequence", "" + last);
+        Headers headers = Headers.of("Nats-Batch-Commit", "1")
+                .with("Nats-Batch-Id", id)
+                .with("Nats-Batch-Sequence", "" + lastSequence);
         ApiResponse.PubAck ack = PublishAction.parseAck(PublishAction.requestAck(
-                session, subject, headers, messages.get(last - 1).body()));
+                session, subject, headers, messages.get(lastSequence - 1).body()));
         if (!args.isTrue("quiet")) {
             session.log("Wrote batch ID: " + ack.batch() + " Messages: " + Humanize.commas(ack.count()) + " Sequence: "
                     + Humanize.commas(ack.seq())

@@ -17,7 +17,7 @@ import wavetank.sim.natscli.client.DeliveryMetadata;
 
 /** A running {@code subscribe} command. It prints or counts messages until it reaches a limit or is interrupted. */
 final class CliSubscription {
-    private static final String INBOXES = "_INBOX.>";
+    private static final String INBOX_WILDCARD = "_INBOX.>";
     private static final String CLEAR_SCREEN = "\u001b[2J\u001b[H";
     private static final long NANOS_PER_MICRO = 1_000;
     private static final int MIN_TERMINAL_SIZE = 20;
@@ -28,7 +28,7 @@ final class CliSubscription {
     private final SubscribeAction.SubscribeOptions options;
     private final SubscriptionPrinter printer;
     private final SubjectReport subjects = new SubjectReport();
-    private final List<String> ignored = new ArrayList<>();
+    private final List<String> ignoredSubjects = new ArrayList<>();
 
     /** Requests that await a response for {@code --match-replies}, by reply subject. */
     private final Map<String, CliConnection.Message> pendingRequests = new LinkedHashMap<>();
@@ -37,7 +37,7 @@ final class CliSubscription {
     private Optional<RateGraph> graph = Optional.empty();
     private Runnable cancelIdleTimer = () -> {};
     private Runnable cancelReportTimer = () -> {};
-    private long count;
+    private long messageCount;
     private boolean finished;
 
     CliSubscription(CliSession session, SubscribeAction.SubscribeOptions options) throws CommandException {
@@ -46,13 +46,13 @@ final class CliSubscription {
         this.options = options;
         this.printer = new SubscriptionPrinter(session);
         for (String list : args.strings("ignore-subject")) {
-            ignored.addAll(List.of(list.strip().split("[,\\s]+")));
+            ignoredSubjects.addAll(List.of(list.strip().split("[,\\s]+")));
         }
     }
 
     /** Returns the log line suffix that lists the {@code --ignore-subject} values; empty if there are none. */
     String ignoredSubjectsNote() {
-        return ignored.isEmpty() ? "" : "\nIgnored subjects: " + String.join(", ", ignored);
+        return ignoredSubjects.isEmpty() ? "" : "\nIgnored subjects: " + String.join(", ", ignoredSubjects);
     }
 
     boolean isFinished() {
@@ -71,14 +71,16 @@ final class CliSubscription {
         resetIdleTimer();
         if (args.isTrue("match-replies")) {
             if (verbose) {
-                session.log("Matching replies with inbox prefix " + INBOXES);
+                session.log("Matching replies with inbox prefix " + INBOX_WILDCARD);
             }
-            session.connection().subscribe(INBOXES, "", this::onReply);
+            session.connection().subscribe(INBOX_WILDCARD, "", this::onReply);
         }
         if (verbose || args.isTrue("inbox")) {
-            String all = String.join(", ", options.subjects());
+            String subjectList = String.join(", ", options.subjects());
             session.log("Subscribing on "
-                    + (args.isTrue("ack") ? options.filter() + " with acknowledgement of JetStream messages" : all)
+                    + (args.isTrue("ack")
+                            ? options.filter() + " with acknowledgement of JetStream messages"
+                            : subjectList)
                     + " "
                     + ignoredSubjectsNote());
         }
@@ -97,7 +99,7 @@ final class CliSubscription {
         if (isIgnored(message)) {
             return;
         }
-        if (isReport()) {
+        if (isReportMode()) {
             subjects.count(
                     args.isTrue("report-subscriptions") ? subject : message.subject(),
                     message.payload().size());
@@ -106,7 +108,7 @@ final class CliSubscription {
         } else if (args.isTrue("match-replies") && !message.reply().isEmpty()) {
             pendingRequests.put(message.reply(), message);
         } else {
-            printer.printCoreMessage(message, null, count + 1);
+            printer.printCoreMessage(message, null, messageCount + 1);
         }
         if (args.isTrue("ack") && DeliveryMetadata.parse(message.reply()) != null) {
             session.requireConnection().publish(message.reply(), Headers.NONE, Payload.EMPTY);
@@ -143,10 +145,10 @@ final class CliSubscription {
         if (finished || isIgnored(message)) {
             return;
         }
-        if (isReport()) {
+        if (isReportMode()) {
             subjects.count(message.subject(), message.payload().size());
         } else {
-            printer.printConsumerMessage(message, delivery, count + 1);
+            printer.printConsumerMessage(message, delivery, messageCount + 1);
         }
         if (acknowledge) {
             session.requireConnection().publish(message.reply(), Headers.NONE, Payload.of("+ACK"));
@@ -157,7 +159,7 @@ final class CliSubscription {
     /** Handles a message from a direct get. */
     void onDirectMessage(CliConnection.Message message) {
         if (!finished && !isIgnored(message)) {
-            printer.printDirectMessage(message, count + 1);
+            printer.printDirectMessage(message, messageCount + 1);
             countMessage(false);
         }
     }
@@ -165,11 +167,11 @@ final class CliSubscription {
     // ---- termination
 
     private boolean isIgnored(CliConnection.Message message) {
-        return ignored.stream().anyMatch(pattern -> Subjects.matches(pattern, message.subject()));
+        return ignoredSubjects.stream().anyMatch(pattern -> Subjects.matches(pattern, message.subject()));
     }
 
     private void countMessage(boolean wasLast) {
-        count++;
+        messageCount++;
         if (wasLast || isCountReached()) {
             finish();
         } else {
@@ -178,7 +180,7 @@ final class CliSubscription {
     }
 
     private boolean isCountReached() {
-        return args.number("count") > 0 && count >= args.number("count");
+        return args.number("count") > 0 && messageCount >= args.number("count");
     }
 
     /**
@@ -196,10 +198,10 @@ final class CliSubscription {
     }
 
     private void resetIdleTimer() {
-        long wait = args.durationNanos("wait") / NANOS_PER_MICRO;
-        if (wait > 0) {
+        long idleTimeoutMicros = args.durationNanos("wait") / NANOS_PER_MICRO;
+        if (idleTimeoutMicros > 0) {
             cancelIdleTimer.run();
-            cancelIdleTimer = session.requireConnection().schedule(wait, () -> {
+            cancelIdleTimer = session.requireConnection().schedule(idleTimeoutMicros, () -> {
                 pendingRequests.clear();
                 finish();
             });
@@ -208,13 +210,13 @@ final class CliSubscription {
 
     // ---- reports
 
-    private boolean isReport() {
+    private boolean isReportMode() {
         return args.isTrue("report-subjects") || args.isTrue("report-subscriptions");
     }
 
     /** Redraws the report or graph every second. */
     private void scheduleReport() {
-        if (!finished && (isReport() || graph.isPresent())) {
+        if (!finished && (isReportMode() || graph.isPresent())) {
             cancelReportTimer = session.requireConnection().schedule(Micros.SECOND, () -> {
                 String table = subjects.render((int) args.number("report-top"), session.reportContext()) + "\n";
                 session.print(

@@ -16,8 +16,8 @@ final class EventFormatter {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-    private static final String JETSTREAM = "io.nats.jetstream.advisory.v1.";
-    private static final String SERVER = "io.nats.server.advisory.v1.";
+    private static final String JETSTREAM_SCHEMA_PREFIX = "io.nats.jetstream.advisory.v1.";
+    private static final String SERVER_SCHEMA_PREFIX = "io.nats.server.advisory.v1.";
 
     /** Label widths, in columns, of the different blocks. */
     private static final int DEFAULT_LABEL_WIDTH = 14;
@@ -86,7 +86,9 @@ final class EventFormatter {
     /** Returns the last segment of the schema name, or an empty string for an unsupported schema. */
     private static String kind(EventMessage event) {
         String type = event.type();
-        return type.startsWith(JETSTREAM) || type.startsWith(SERVER) ? type.substring(type.lastIndexOf('.') + 1) : "";
+        return type.startsWith(JETSTREAM_SCHEMA_PREFIX) || type.startsWith(SERVER_SCHEMA_PREFIX)
+                ? type.substring(type.lastIndexOf('.') + 1)
+                : "";
     }
 
     private static String action(EventMessage event) {

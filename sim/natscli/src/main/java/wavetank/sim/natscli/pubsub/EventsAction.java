@@ -22,8 +22,8 @@ import wavetank.sim.natscli.format.Humanize;
 
 /** Implementation of {@code events}: prints advisories and system events as they arrive. */
 public final class EventsAction {
-    private static final String EVENTS = "$JS.EVENT";
-    private static final String SCHEMAS = "https://raw.githubusercontent.com/nats-io/jsm.go/master/schemas/";
+    private static final String DEFAULT_EVENT_PREFIX = "$JS.EVENT";
+    private static final String SCHEMA_BASE_URL = "https://raw.githubusercontent.com/nats-io/jsm.go/master/schemas/";
     private static final String PAD = " ".repeat(10);
 
     /** A subject to subscribe to, and its display name. */
@@ -102,10 +102,10 @@ public final class EventsAction {
         if (hasExplicitSources()) {
             throw CommandException.of("cannot specify both Stream and specific advisories or extra subjects");
         }
-        long since = args.durationNanos("since");
+        long sinceNanos = args.durationNanos("since");
         if (!isJson()) {
-            String start = Humanize.localTime(session.now().minusNanos(since), session.zone());
-            session.printLine("Listening for Events in stream " + stream + (since > 0 ? " since " + start : ""));
+            String start = Humanize.localTime(session.now().minusNanos(sinceNanos), session.zone());
+            session.printLine("Listening for Events in stream " + stream + (sinceNanos > 0 ? " since " + start : ""));
         }
         OrderedPullConsumer consumer = new OrderedPullConsumer(
                 session, session.jetStream(), stream, message -> onEvent(message.subject(), message.payload()));
@@ -138,7 +138,7 @@ public final class EventsAction {
 
     private String withEventPrefix(String subject) {
         String prefix = args.string("js-event-prefix");
-        return (prefix.isEmpty() ? EVENTS : prefix) + subject;
+        return (prefix.isEmpty() ? DEFAULT_EVENT_PREFIX : prefix) + subject;
     }
 
     private void subscribe(EventSource source) throws CommandException {
@@ -179,17 +179,17 @@ public final class EventsAction {
      * {@code io.nats.jetstream.advisory.v1.nak}. Drops the replica fields that the real CLI does not decode.
      */
     private static Optional<String> toCloudEvent(EventMessage event, String text) {
-        String[] names = event.type().split("\\.");
-        if (names.length < 6) {
+        String[] typeSegments = event.type().split("\\.");
+        if (typeSegments.length < 6) {
             return Optional.empty();
         }
-        String schema = String.join("/", List.of(names).subList(2, names.length));
+        String schema = String.join("/", List.of(typeSegments).subList(2, typeSegments.length));
         String data = text.replaceAll(",\"offline\":true(,\"active\":)", "$1")
                 .replaceAll("(,\"active\":\\d+)(,\"lag\":\\d+)?(,\"peer\":\"\\w+\")", "$1");
-        return Optional.of(GoText.indent(
-                "{\"type\":\"" + event.type() + "\",\"time\":\"" + event.string("timestamp") + "\",\"id\":\""
-                        + event.id()
-                        + "\",\"source\":\"urn:nats:" + names[2] + "\",\"dataschema\":\"" + SCHEMAS + schema
-                        + ".json\",\"specversion\":\"1.0\",\"subject\":\"" + names[3] + "\",\"data\":" + data + "}"));
+        return Optional.of(GoText.indent("{\"type\":\"" + event.type() + "\",\"time\":\"" + event.string("timestamp")
+                + "\",\"id\":\""
+                + event.id()
+                + "\",\"source\":\"urn:nats:" + typeSegments[2] + "\",\"dataschema\":\"" + SCHEMA_BASE_URL + schema
+                + ".json\",\"specversion\":\"1.0\",\"subject\":\"" + typeSegments[3] + "\",\"data\":" + data + "}"));
     }
 }

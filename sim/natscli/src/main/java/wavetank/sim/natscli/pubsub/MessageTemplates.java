@@ -24,21 +24,21 @@ final class MessageTemplates {
     /**
      * Expands a template.
      *
-     * @param number the message number, starting at 1
+     * @param messageNumber the message number, starting at 1
      * @throws CommandException with the message of Go's template package if the template is invalid
      */
-    static String expand(CliSession session, String text, int number) throws CommandException {
+    static String expand(CliSession session, String text, int messageNumber) throws CommandException {
         Matcher action = ACTION.matcher(text);
         StringBuilder expanded = new StringBuilder();
         while (action.find()) {
-            String value = evaluate(session, action.group(1), action.group(2).strip(), number);
+            String value = evaluate(session, action.group(1), action.group(2).strip(), messageNumber);
             action.appendReplacement(expanded, Matcher.quoteReplacement(value));
         }
-        String rest = action.appendTail(new StringBuilder()).toString();
-        if (rest.contains("{{")) {
+        String trailingText = action.appendTail(new StringBuilder()).toString();
+        if (trailingText.contains("{{")) {
             throw CommandException.of(ERROR_PREFIX + "unclosed action");
         }
-        return expanded.append(rest).toString();
+        return expanded.append(trailingText).toString();
     }
 
     /**
@@ -46,23 +46,24 @@ final class MessageTemplates {
      *
      * @param label name of the template in the log line
      */
-    static String expandOrKeep(CliSession session, String label, String text, int number) throws CommandException {
+    static String expandOrKeep(CliSession session, String label, String text, int messageNumber)
+            throws CommandException {
         if (!session.args().isTrue("templates")) {
             return text;
         }
         try {
-            return expand(session, text, number);
+            return expand(session, text, messageNumber);
         } catch (CommandException e) {
             session.log("Could not parse " + label + " template: " + e.message());
             return text;
         }
     }
 
-    private static String evaluate(CliSession session, String name, String arguments, int number)
+    private static String evaluate(CliSession session, String name, String arguments, int messageNumber)
             throws CommandException {
         Instant now = session.now();
         return switch (name) {
-            case "Count", "Cnt" -> Integer.toString(number);
+            case "Count", "Cnt" -> Integer.toString(messageNumber);
             case "Unix" -> Long.toString(now.getEpochSecond());
             case "UnixNano" -> Long.toString(now.getEpochSecond() * 1_000_000_000 + now.getNano());
             case "TimeStamp" -> Humanize.rfc3339(now.truncatedTo(ChronoUnit.SECONDS), session.zone());
@@ -79,10 +80,10 @@ final class MessageTemplates {
             throw CommandException.of("template: body: wrong number of args for Random: want 2 got "
                     + (arguments.isEmpty() ? 0 : limits.length));
         }
-        int first = Integer.parseInt(limits[0]);
-        int second = Integer.parseInt(limits[1]);
-        int min = Math.min(first, second);
-        int length = min + Integer.parseInt(session.uniqueId(6), 16) % (Math.abs(first - second) + 1);
+        int firstBound = Integer.parseInt(limits[0]);
+        int secondBound = Integer.parseInt(limits[1]);
+        int min = Math.min(firstBound, secondBound);
+        int length = min + Integer.parseInt(session.uniqueId(6), 16) % (Math.abs(firstBound - secondBound) + 1);
         StringBuilder text = new StringBuilder(length + RANDOM_CHUNK_LENGTH);
         while (text.length() < length) {
             text.append(session.uniqueId(RANDOM_CHUNK_LENGTH));

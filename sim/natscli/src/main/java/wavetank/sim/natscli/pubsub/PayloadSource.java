@@ -29,7 +29,7 @@ final class PayloadSource {
         return !args.hasArgument("body") && (session.hasTerminal() || args.isTrue("force-stdin"));
     }
 
-    boolean isByLine() {
+    boolean readsStdinByLine() {
         return readsStdin() && byLine;
     }
 
@@ -54,10 +54,10 @@ final class PayloadSource {
     }
 
     private String readRemaining() {
-        StringBuilder all = new StringBuilder();
+        StringBuilder text = new StringBuilder();
         for (String line = session.readLine(); !line.isEmpty(); line = session.readLine()) {
-            all.append(line);
+            text.append(line);
         }
-        return all.toString();
+        return text.toString();
     }
 }

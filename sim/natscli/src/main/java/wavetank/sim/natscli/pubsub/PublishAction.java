@@ -24,13 +24,13 @@ public final class PublishAction {
     private final CliSession session;
     private final ParsedArgs args;
     private final PayloadSource bodies;
-    private final boolean scheduled;
+    private final boolean hasScheduleFlags;
 
     private PublishAction(CliSession session) {
         this.session = session;
         this.args = session.args();
         this.bodies = new PayloadSource(session);
-        this.scheduled = ScheduleFlags.isRequested(args);
+        this.hasScheduleFlags = ScheduleFlags.isAnySet(args);
     }
 
     static int run(CliSession session) throws CommandException {
@@ -41,22 +41,22 @@ public final class PublishAction {
 
     private void run() throws CommandException {
         bodies.logIfReadingStdin();
-        if (scheduled) {
+        if (hasScheduleFlags) {
             ScheduleFlags.validate(args);
         }
         if (args.isTrue("atomic")) {
-            if (scheduled) {
+            if (hasScheduleFlags) {
                 throw CommandException.of("atomic batch publishing does not support schedules");
             }
             new AtomicBatchPublisher(session, bodies).run();
             return;
         }
-        boolean jetStream = args.isTrue("jetstream") || scheduled;
+        boolean jetStream = args.isTrue("jetstream") || hasScheduleFlags;
         for (Optional<String> body = bodies.next(); body.isPresent(); body = bodies.next()) {
             try {
                 publish(body.get(), jetStream);
             } catch (CommandException e) {
-                if (!jetStream || !bodies.isByLine()) {
+                if (!jetStream || !bodies.readsStdinByLine()) {
                     throw e;
                 }
                 session.log("Could not publish message: " + e.message());
@@ -95,7 +95,8 @@ public final class PublishAction {
     }
 
     /** Parses {@code K:V} header flags and expands their templates for the given message number. */
-    public static Headers parseHeaders(CliSession session, List<String> lines, int number) throws CommandException {
+    public static Headers parseHeaders(CliSession session, List<String> lines, int messageNumber)
+            throws CommandException {
         Headers headers = Headers.NONE;
         for (String line : lines) {
             String[] parts = line.split(":", 2);
@@ -103,7 +104,8 @@ public final class PublishAction {
                 throw CommandException.of("invalid header " + GoText.quote(line));
             }
             try {
-                headers = headers.with(parts[0].strip(), MessageTemplates.expand(session, parts[1].strip(), number));
+                headers = headers.with(
+                        parts[0].strip(), MessageTemplates.expand(session, parts[1].strip(), messageNumber));
             } catch (CommandException e) {
                 throw CommandException.of("failed to parse Header template for " + parts[0] + ": " + e.message());
             }
@@ -113,7 +115,7 @@ public final class PublishAction {
 
     private void publishToStream(String subject, Headers userHeaders, Payload body) throws CommandException {
         Headers headers = userHeaders;
-        if (scheduled) {
+        if (hasScheduleFlags) {
             for (Headers.Header header : ScheduleFlags.toHeaders(session).fields()) {
                 headers = headers.with(header.name(), header.value());
             }

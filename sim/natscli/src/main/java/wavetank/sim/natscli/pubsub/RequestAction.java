@@ -35,9 +35,9 @@ final class RequestAction {
         session.connection();
         PayloadSource payloads = new PayloadSource(session);
         payloads.logIfReadingStdin();
-        RequestAction request = new RequestAction(session);
+        RequestAction action = new RequestAction(session);
         for (Optional<String> body = payloads.next(); body.isPresent(); body = payloads.next()) {
-            request.send(body.get());
+            action.send(body.get());
         }
         return 0;
     }
@@ -53,21 +53,21 @@ final class RequestAction {
     }
 
     /** Sends one request. Returns false if there are no responders; a timeout is not reported. */
-    private boolean send(String text, int number) throws CommandException {
-        String subject = MessageTemplates.expandOrKeep(session, "subject", args.argument("subject"), number);
-        Payload body = Payload.of(MessageTemplates.expandOrKeep(session, "body", text, number));
+    private boolean send(String text, int messageNumber) throws CommandException {
+        String subject = MessageTemplates.expandOrKeep(session, "subject", args.argument("subject"), messageNumber);
+        Payload body = Payload.of(MessageTemplates.expandOrKeep(session, "body", text, messageNumber));
         if (!args.isTrue("raw")) {
             session.log("Sending request on " + GoText.quote(subject));
         }
-        Headers headers = PublishAction.parseHeaders(session, args.strings("header"), number);
-        int replies = args.isTrue("wait-for-empty") ? UNLIMITED : (int) args.number("replies");
-        if (replies != 1) {
-            return sendAndGather(subject, headers, body, replies);
+        Headers headers = PublishAction.parseHeaders(session, args.strings("header"), messageNumber);
+        int expectedResponses = args.isTrue("wait-for-empty") ? UNLIMITED : (int) args.number("replies");
+        if (expectedResponses != 1) {
+            return sendAndGather(subject, headers, body, expectedResponses);
         }
         CliConnection.RequestResult result =
                 session.connection().request(subject, headers, body, session.timeoutMicros());
         if (result instanceof CliConnection.RequestResult.Success success) {
-            show(success.message());
+            printResponse(success.message());
         }
         return !(result instanceof CliConnection.RequestResult.NoResponders);
     }
@@ -85,7 +85,7 @@ final class RequestAction {
                 new CliConnection.GatherLimits(expected, session.timeoutMicros(), quietMicros);
         List<CliConnection.Message> replies = session.connection().requestMany(subject, headers, body, limits);
         for (CliConnection.Message reply : replies) {
-            show(reply);
+            printResponse(reply);
             if (expected > 0 && reply.payload().size() == 0) {
                 return true;
             }
@@ -94,15 +94,15 @@ final class RequestAction {
         return !replies.isEmpty() || timedOut;
     }
 
-    private void show(CliConnection.Message reply) throws CommandException {
+    private void printResponse(CliConnection.Message reply) throws CommandException {
         if (!args.isTrue("raw")) {
             session.log("Received with rtt " + Humanize.goDuration(reply.elapsedMicros() * NANOS_PER_MICRO));
-            showHeaders(reply.headers());
+            logHeaders(reply.headers());
         }
         session.print(bodyFormatter.formatBlock(reply.payload(), reply.subject(), ""));
     }
 
-    private void showHeaders(Headers headers) throws CommandException {
+    private void logHeaders(Headers headers) throws CommandException {
         if (headers.isEmpty()) {
             return;
         }

@@ -30,20 +30,20 @@ public final class RttAction {
 
     private static int run(CliSession session) throws CommandException {
         CliConnection connection = session.connection();
-        long requested = session.args().numberArgument("iterations");
-        long iterations = requested > 0 ? requested : DEFAULT_ITERATIONS;
+        long requestedIterations = session.args().numberArgument("iterations");
+        long iterations = requestedIterations > 0 ? requestedIterations : DEFAULT_ITERATIONS;
         Instant start = connection.now();
-        long total = 0;
+        long totalMicros = 0;
         for (long i = 0; i < iterations; i++) {
-            total += connection.ping();
+            totalMicros += connection.ping();
         }
         String url = connection.info().url();
-        long rtt = total / iterations * NANOS_PER_MICRO;
+        long rttNanos = totalMicros / iterations * NANOS_PER_MICRO;
         if (session.args().isTrue("json")) {
-            session.printLine(NatsCliJson.roundTrip(url, start, rtt));
+            session.printLine(NatsCliJson.roundTrip(url, start, rttNanos));
             return 0;
         }
-        String average = Humanize.duration(CliStyle.MODERN, rtt);
+        String average = Humanize.duration(CliStyle.MODERN, rttNanos);
         session.print(url + ":\n\n   " + url + ": " + average + "\n\n");
         return 0;
     }

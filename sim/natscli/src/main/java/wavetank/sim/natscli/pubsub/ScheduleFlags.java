@@ -23,34 +23,34 @@ final class ScheduleFlags {
 
     private ScheduleFlags() {}
 
-    static boolean isRequested(ParsedArgs args) {
+    static boolean isAnySet(ParsedArgs args) {
         return FLAGS.stream().anyMatch(args::isExplicit);
     }
 
     static void validate(ParsedArgs args) throws CommandException {
-        boolean after = args.durationNanos("schedule-after") > 0;
-        boolean every = args.durationNanos("schedule-every") > 0;
-        boolean at = !args.string("schedule-at").isEmpty();
+        boolean hasAfter = args.durationNanos("schedule-after") > 0;
+        boolean hasEvery = args.durationNanos("schedule-every") > 0;
+        boolean hasAt = !args.string("schedule-at").isEmpty();
         if (args.string("schedule-dest").isEmpty()) {
             throw CommandException.of("schedule destination is required when setting schedule properties");
         }
-        if (args.isExplicit("schedule-after") && !after) {
+        if (args.isExplicit("schedule-after") && !hasAfter) {
             throw CommandException.of("--schedule-after must be greater than 0");
         }
-        if (args.isExplicit("schedule-every") && !every) {
+        if (args.isExplicit("schedule-every") && !hasEvery) {
             throw CommandException.of("--schedule-every must be greater than 0");
         }
-        if (at && after) {
+        if (hasAt && hasAfter) {
             throw CommandException.of("--schedule-at and --schedule-after are mutually exclusive");
         }
-        if (every && (at || after)) {
+        if (hasEvery && (hasAt || hasAfter)) {
             throw CommandException.of("--schedule-every may not be used with --schedule-at or --schedule-after");
         }
-        if (!args.string("schedule-cron").isEmpty() && (at || after || every)) {
+        if (!args.string("schedule-cron").isEmpty() && (hasAt || hasAfter || hasEvery)) {
             throw CommandException.of(
                     "--schedule-at, --schedule-every and --schedule-after may not be used with --schedule-cron");
         }
-        if (at) {
+        if (hasAt) {
             parseScheduleAt(args);
         }
     }

@@ -36,11 +36,11 @@ final class StreamSubscriber {
     private final NatsGoClient natsGo;
     private final SubscribeAction.SubscribeOptions options;
     private final StreamInfo stream;
-    private final String name;
+    private final String streamName;
     private final CliSubscription subscription;
     private Runnable onReconnect = () -> {};
     private boolean caughtUp;
-    private long received;
+    private long receivedCount;
 
     StreamSubscriber(CliSession session, SubscribeAction.SubscribeOptions options, CliSubscription subscription) {
         this.session = session;
@@ -49,7 +49,7 @@ final class StreamSubscriber {
         this.natsGo = new NatsGoClient(session, api);
         this.options = options;
         this.stream = options.stream().orElseThrow();
-        this.name = stream.config().name();
+        this.streamName = stream.config().name();
         this.subscription = subscription;
     }
 
@@ -63,11 +63,11 @@ final class StreamSubscriber {
 
     /** Waits until the existing messages have been received, or until no message arrives within the timeout. */
     void catchUp() throws CommandException {
-        long before;
+        long receivedBeforeWait;
         do {
-            before = received;
+            receivedBeforeWait = receivedCount;
             session.connection().await(() -> caughtUp || subscription.isFinished(), session.timeoutMicros());
-        } while (!caughtUp && !subscription.isFinished() && received > before);
+        } while (!caughtUp && !subscription.isFinished() && receivedCount > receivedBeforeWait);
     }
 
     /** Resumes reading after a reconnect. */
@@ -82,7 +82,7 @@ final class StreamSubscriber {
         String durable = args.string("durable");
         if (durable.isEmpty()) {
             try {
-                attach(natsGo.createConsumer(name, session.uniqueId(NAME_LENGTH), config, "create"));
+                attach(natsGo.createConsumer(streamName, session.uniqueId(NAME_LENGTH), config, "create"));
             } catch (CommandException e) {
                 throw CommandException.of("failed to create consumer: " + e.message());
             }
@@ -96,11 +96,11 @@ final class StreamSubscriber {
     }
 
     private ConsumerInfo findOrCreateDurable(String durable, ConsumerConfig config) throws CommandException {
-        Optional<ConsumerInfo> existing = natsGo.findConsumer(name, durable);
+        Optional<ConsumerInfo> existing = natsGo.findConsumer(streamName, durable);
         if (existing.isEmpty()) {
             ConsumerConfigBuilder builder = config.toBuilder().name(durable);
             try {
-                natsGo.createConsumer(name, durable, builder.build(), "create");
+                natsGo.createConsumer(streamName, durable, builder.build(), "create");
             } catch (CommandException e) {
                 throw CommandException.of(
                         "failed to create durable consumer " + GoText.quote(durable) + ": " + e.message());
@@ -108,7 +108,7 @@ final class StreamSubscriber {
             return requireConsumer(durable);
         }
         String suffix = " consumer " + GoText.quote(durable);
-        String subscribing = "Subscribing to JetStream Stream " + GoText.quote(name) + " using existing ";
+        String subscribing = "Subscribing to JetStream Stream " + GoText.quote(streamName) + " using existing ";
         ConsumerInfo info = requireConsumer(durable);
         if (info.config().deliverSubject().isEmpty()) {
             session.log(subscribing + "pull" + suffix);
@@ -116,14 +116,14 @@ final class StreamSubscriber {
         }
         info = requireConsumer(durable);
         session.log(subscribing + "push" + suffix);
-        session.log("Detected push" + suffix + " on stream " + GoText.quote(name)
+        session.log("Detected push" + suffix + " on stream " + GoText.quote(streamName)
                 + " — push consumers are deprecated and will be removed in a future release."
                 + " Please update to use a pull-based consumer.");
         return info;
     }
 
     private ConsumerInfo requireConsumer(String durable) throws CommandException {
-        return natsGo.findConsumer(name, durable)
+        return natsGo.findConsumer(streamName, durable)
                 .orElseThrow(() -> CommandException.of("error fetching consumer info: nats: consumer not found"));
     }
 
@@ -137,8 +137,8 @@ final class StreamSubscriber {
                             target, consumer.config().deliverGroup(), message -> onPushMessage(message, acknowledge)));
             return;
         }
-        PullSubscription pullSubscription =
-                new PullSubscription(session, api, name, consumer.name(), message -> onDelivery(message, acknowledge));
+        PullSubscription pullSubscription = new PullSubscription(
+                session, api, streamName, consumer.name(), message -> onDelivery(message, acknowledge));
         onReconnect = pullSubscription::restartPull;
         subscription.addCleanup(pullSubscription::stop);
         pullSubscription.start();
@@ -156,7 +156,7 @@ final class StreamSubscriber {
     private void onDelivery(CliConnection.Message message, boolean acknowledge) {
         DeliveryMetadata delivery = DeliveryMetadata.parse(message.reply());
         if (delivery != null) {
-            received++;
+            receivedCount++;
             caughtUp |= delivery.pending() == 0;
             subscription.onConsumerMessage(message, delivery, acknowledge);
         }
@@ -182,10 +182,10 @@ final class StreamSubscriber {
             config.deliverPolicy(DeliverPolicy.NEW);
             logStart(prefix + "for new messages");
         } else if (!args.string("since").isEmpty()) {
-            long since = FilterFlags.parseDuration(args, "since");
-            config.optStartTime(session.now().minusNanos(since));
+            long sinceNanos = FilterFlags.parseDuration(args, "since");
+            config.optStartTime(session.now().minusNanos(sinceNanos));
             config.deliverPolicy(DeliverPolicy.BY_START_TIME);
-            logStart(prefix + "since " + Humanize.duration(session.style(), since));
+            logStart(prefix + "since " + Humanize.duration(session.style(), sinceNanos));
         } else if (args.isTrue("last-per-subject")) {
             config.deliverPolicy(DeliverPolicy.LAST_PER_SUBJECT);
             logStart(prefix + "for last message per subject");
@@ -206,10 +206,10 @@ final class StreamSubscriber {
         DirectGetReader reader = new DirectGetReader(
                 session,
                 api,
-                name,
-                startPosition(prefix, natsGo.streamInfo(name)),
+                streamName,
+                startPosition(prefix, natsGo.streamInfo(streamName)),
                 message -> {
-                    received++;
+                    receivedCount++;
                     subscription.onDirectMessage(message);
                 },
                 () -> caughtUp = true);
@@ -219,28 +219,28 @@ final class StreamSubscriber {
     }
 
     private DirectGetReader.StartPosition startPosition(String prefix, StreamInfo info) throws CommandException {
-        long last = info.state().lastSeq();
+        long lastSeq = info.state().lastSeq();
         if (args.number("start-sequence") > 0) {
             logStart(prefix + "starting with sequence " + args.number("start-sequence"));
             return atSequence(args.number("start-sequence"));
         } else if (args.isTrue("last")) {
             logStart(prefix + "starting with the last message received");
-            return atSequence(last);
+            return atSequence(lastSeq);
         } else if (args.isTrue("all")) {
             logStart(prefix + "starting with the first message received");
         } else if (args.isTrue("new")) {
             logStart(prefix + "delivering any new messages received");
-            return atSequence(last + 1);
+            return atSequence(lastSeq + 1);
         } else if (!args.string("since").isEmpty()) {
-            long since = FilterFlags.parseDuration(args, "since");
-            logStart(prefix + "starting with messages since " + Humanize.duration(session.style(), since));
-            return new DirectGetReader.StartPosition(last + 1, session.now().minusNanos(since), List.of());
+            long sinceNanos = FilterFlags.parseDuration(args, "since");
+            logStart(prefix + "starting with messages since " + Humanize.duration(session.style(), sinceNanos));
+            return new DirectGetReader.StartPosition(lastSeq + 1, session.now().minusNanos(sinceNanos), List.of());
         } else if (args.isTrue("last-per-subject")) {
             logStart(prefix + "for the last messages for each subject in the Stream");
             if (options.subjects().isEmpty()) {
                 throw CommandException.of("at least one subject is required");
             }
-            return new DirectGetReader.StartPosition(last, null, options.subjects());
+            return new DirectGetReader.StartPosition(lastSeq, null, options.subjects());
         }
         return atSequence(info.state().firstSeq());
     }

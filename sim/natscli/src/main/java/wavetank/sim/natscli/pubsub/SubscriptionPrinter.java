@@ -28,14 +28,14 @@ final class SubscriptionPrinter {
     private final CliSession session;
     private final ParsedArgs args;
     private final BodyFormatter bodyFormatter;
-    private final String directory;
+    private final String dumpDirectory;
     private final Instant start;
 
     SubscriptionPrinter(CliSession session) throws CommandException {
         this.session = session;
         this.args = session.args();
         this.bodyFormatter = new BodyFormatter(session);
-        this.directory = args.string("dump");
+        this.dumpDirectory = args.string("dump");
         this.start = session.now();
     }
 
@@ -44,40 +44,40 @@ final class SubscriptionPrinter {
      *
      * @param response the matched response for {@code --match-replies}, or null
      */
-    void printCoreMessage(CliConnection.Message message, CliConnection.@Nullable Message response, long number) {
+    void printCoreMessage(CliConnection.Message message, CliConnection.@Nullable Message response, long messageNumber) {
         traceReplySubject(message);
         DeliveryMetadata delivery = DeliveryMetadata.parse(message.reply());
-        if (!directory.isEmpty()) {
-            String name = Long.toString(delivery == null ? number : delivery.streamSeq());
-            dump(message, name, number);
+        if (!dumpDirectory.isEmpty()) {
+            String name = Long.toString(delivery == null ? messageNumber : delivery.streamSeq());
+            dump(message, name, messageNumber);
             if (response != null) {
-                dump(response, name + "_reply", number);
+                dump(response, name + "_reply", messageNumber);
             }
         } else if (args.isTrue("raw")) {
             session.print(bodyFormatter.formatLines(message.payload()));
             session.print(response == null ? "" : response.payload().text() + "\n");
         } else {
-            String time = "[#" + number + "]"
+            String linePrefix = "[#" + messageNumber + "]"
                     + formatTimestamp(session.requireConnection().now(), start);
             String reply = message.reply().isEmpty() ? "" : " with reply " + GoText.quote(message.reply());
-            session.printLine(time + " Received on " + GoText.quote(message.subject()) + reply);
+            session.printLine(linePrefix + " Received on " + GoText.quote(message.subject()) + reply);
             printContent(message);
             if (response != null) {
-                session.printLine(time + " Matched reply on " + GoText.quote(response.subject()));
+                session.printLine(linePrefix + " Matched reply on " + GoText.quote(response.subject()));
                 printHeadersAndBody(response);
             }
         }
     }
 
     /** Prints a message that a consumer delivered. */
-    void printConsumerMessage(CliConnection.Message message, DeliveryMetadata delivery, long number) {
+    void printConsumerMessage(CliConnection.Message message, DeliveryMetadata delivery, long messageNumber) {
         traceReplySubject(message);
-        if (!directory.isEmpty()) {
-            dump(message, Long.toString(delivery.streamSeq()), number);
+        if (!dumpDirectory.isEmpty()) {
+            dump(message, Long.toString(delivery.streamSeq()), messageNumber);
         } else if (args.isTrue("raw")) {
             session.print(bodyFormatter.formatLines(message.payload()));
         } else {
-            session.printLine("[#" + number + "]" + formatTimestamp(delivery.time(), delivery.time())
+            session.printLine("[#" + messageNumber + "]" + formatTimestamp(delivery.time(), delivery.time())
                     + " Received JetStream message: stream: " + delivery.stream()
                     + " seq: " + Humanize.commas(delivery.streamSeq())
                     + " / pending: " + Humanize.commas(delivery.pending())
@@ -88,15 +88,15 @@ final class SubscriptionPrinter {
     }
 
     /** Prints a message from a direct get, whose headers hold its stream, sequence and time. */
-    void printDirectMessage(CliConnection.Message message, long number) {
+    void printDirectMessage(CliConnection.Message message, long messageNumber) {
         String sequence = message.headers().get("Nats-Sequence");
-        if (!directory.isEmpty()) {
-            dump(message, sequence, number);
+        if (!dumpDirectory.isEmpty()) {
+            dump(message, sequence, messageNumber);
         } else if (args.isTrue("raw")) {
             session.print(bodyFormatter.formatLines(message.payload()));
         } else {
             Instant time = Instant.parse(message.headers().get("Nats-Time-Stamp"));
-            session.printLine("[#" + number + "]"
+            session.printLine("[#" + messageNumber + "]"
                     + formatTimestamp(session.requireConnection().now(), start)
                     + " Received JetStream message (direct): stream: "
                     + message.headers().get("Nats-Stream")
@@ -140,7 +140,7 @@ final class SubscriptionPrinter {
 
     // ---- dumps
 
-    private void dump(CliConnection.Message message, String name, long number) {
+    private void dump(CliConnection.Message message, String name, long messageNumber) {
         Payload body;
         try {
             body = bodyFormatter.translate(message.payload(), "", "");
@@ -149,15 +149,15 @@ final class SubscriptionPrinter {
             return;
         }
         String json = NatsCliJson.dumpedMessage(message.subject(), message.reply(), message.headers(), body);
-        if (directory.equals(STDOUT)) {
+        if (dumpDirectory.equals(STDOUT)) {
             session.print(json + "\0");
             return;
         }
         try {
-            session.files().write(directory + "/" + name + ".json", json);
+            session.files().write(dumpDirectory + "/" + name + ".json", json);
         } catch (IOException e) {
             session.logConnected("Could not save message: " + e.getMessage());
         }
-        session.print(number % FILES_PER_DOT == 0 ? "." : "");
+        session.print(messageNumber % FILES_PER_DOT == 0 ? "." : "");
     }
 }

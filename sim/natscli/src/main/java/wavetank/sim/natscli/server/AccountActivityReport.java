@@ -105,9 +105,9 @@ final class AccountActivityReport {
     /**
      * Renders the statistics table and a blank line.
      *
-     * @param respondedServers number of servers that responded, including those without the account, which have no row
+     * @param responderCount number of servers that responded, including those without the account, which have no row
      */
-    static String renderStatistics(int respondedServers, List<Statistics> servers, ReportContext context) {
+    static String renderStatistics(int responderCount, List<Statistics> servers, ReportContext context) {
         TextTable table = TextTable.titled("Server Statistics")
                 .header(
                         "Server",
@@ -139,7 +139,7 @@ final class AccountActivityReport {
                     Humanize.commas(stat.received().all().msgs()),
                     Humanize.commas(stat.slowConsumers()));
         }
-        addTotals(table, respondedServers, servers);
+        addTotals(table, responderCount, servers);
         return table.render(context) + "\n";
     }
 
@@ -147,36 +147,36 @@ final class AccountActivityReport {
      * Adds the footer. Like the real CLI, it omits the subscription total, which shifts the later totals one column to
      * the left.
      */
-    private static void addTotals(TextTable table, int respondedServers, List<Statistics> servers) {
+    private static void addTotals(TextTable table, int responderCount, List<Statistics> servers) {
         long connections = 0;
         long leafNodes = 0;
         long sentBytes = 0;
-        long sent = 0;
+        long sentMessages = 0;
         long receivedBytes = 0;
-        long received = 0;
-        long slow = 0;
+        long receivedMessages = 0;
+        long slowConsumers = 0;
         for (Statistics entry : servers) {
             MonitorData.AccountStat stat = entry.account();
             connections += stat.connections();
             leafNodes += stat.leafNodes();
             sentBytes += stat.sent().all().bytes();
-            sent += stat.sent().all().msgs();
+            sentMessages += stat.sent().all().msgs();
             receivedBytes += stat.received().all().bytes();
-            received += stat.received().all().msgs();
-            slow += stat.slowConsumers();
+            receivedMessages += stat.received().all().msgs();
+            slowConsumers += stat.slowConsumers();
         }
         table.footer(
-                respondedServers,
+                responderCount,
                 "",
                 "",
                 "",
                 Humanize.commas(connections),
                 Humanize.commas(leafNodes),
                 Humanize.bytes(sentBytes),
-                Humanize.commas(sent),
+                Humanize.commas(sentMessages),
                 Humanize.bytes(receivedBytes),
-                Humanize.commas(received),
-                Humanize.commas(slow));
+                Humanize.commas(receivedMessages),
+                Humanize.commas(slowConsumers));
     }
 
     // ---- leaf nodes

@@ -42,9 +42,9 @@ final class ConnectionReport {
             ReportContext context) {
         List<ServerConnection> sorted = new ArrayList<>(rows);
         RowSorter.sort(sorted, comparator(sort), reverse);
-        int shown = top > 0 ? Math.min(top, rows.size()) : rows.size();
+        int rowCount = top > 0 ? Math.min(top, rows.size()) : rows.size();
         TextTable table = TextTable.titled(
-                        "Top " + shown + " Connections out of " + Humanize.commas(rows.size()) + " by " + sort)
+                        "Top " + rowCount + " Connections out of " + Humanize.commas(rows.size()) + " by " + sort)
                 .header(cells(
                         showReasons,
                         "Reason",
@@ -60,7 +60,7 @@ final class ConnectionReport {
                         "In Bytes",
                         "Out Bytes",
                         "Subs"));
-        sorted.subList(0, shown).forEach(row -> addRow(table, showReasons, row));
+        sorted.subList(0, rowCount).forEach(row -> addRow(table, showReasons, row));
         if (rows.size() > 1) {
             addTotals(table, showReasons, rows);
         }
@@ -88,33 +88,39 @@ final class ConnectionReport {
     }
 
     /** Returns the cells of a row, followed by the cell of the Reason column if that column is shown. */
-    private static List<String> cells(boolean includeLast, String last, String... cells) {
-        List<String> all = new ArrayList<>(List.of(cells));
-        if (includeLast) {
-            all.add(last);
+    private static List<String> cells(boolean showReasons, String reasonCell, String... cells) {
+        List<String> rowCells = new ArrayList<>(List.of(cells));
+        if (showReasons) {
+            rowCells.add(reasonCell);
         }
-        return all;
+        return rowCells;
     }
 
     private static void addRow(TextTable table, boolean showReasons, ServerConnection row) {
-        ConnectionList.Entry c = row.connection();
-        String name = c.name().length() > MAX_NAME_LENGTH ? c.name().substring(0, MAX_NAME_LENGTH) + " .." : c.name();
-        String account = c.account().length() > MAX_ACCOUNT_LENGTH ? c.account().substring(0, 12) + " .." : c.account();
+        ConnectionList.Entry connection = row.connection();
+        String name = connection.name().length() > MAX_NAME_LENGTH
+                ? connection.name().substring(0, MAX_NAME_LENGTH) + " .."
+                : connection.name();
+        String account = connection.account().length() > MAX_ACCOUNT_LENGTH
+                ? connection.account().substring(0, 12) + " .."
+                : connection.account();
         table.row(cells(
                 showReasons,
-                c.reason(),
-                c.kind().equals("Client") ? Long.toString(c.cid()) : c.kind().charAt(0) + Long.toString(c.cid()),
+                connection.reason(),
+                connection.kind().equals("Client")
+                        ? Long.toString(connection.cid())
+                        : connection.kind().charAt(0) + Long.toString(connection.cid()),
                 name,
                 row.server().name(),
                 row.server().cluster(),
-                c.ip() + ":" + c.port(),
+                connection.ip() + ":" + connection.port(),
                 account,
-                GoDuration.formatUptime(c.uptimeNanos()),
-                Humanize.commas(c.in().msgs()),
-                Humanize.commas(c.out().msgs()),
-                Humanize.bytes(c.in().bytes()),
-                Humanize.bytes(c.out().bytes()),
-                Humanize.commas(c.subscriptionList().size())));
+                GoDuration.formatUptime(connection.uptimeNanos()),
+                Humanize.commas(connection.in().msgs()),
+                Humanize.commas(connection.out().msgs()),
+                Humanize.bytes(connection.in().bytes()),
+                Humanize.bytes(connection.out().bytes()),
+                Humanize.commas(connection.subscriptionList().size())));
     }
 
     private static void addTotals(TextTable table, boolean showReasons, List<ServerConnection> rows) {
@@ -150,9 +156,10 @@ final class ConnectionReport {
     private static String renderPerServer(List<ServerConnection> rows, ReportContext context) {
         Map<String, ServerCount> counts = new LinkedHashMap<>();
         for (ServerConnection row : rows) {
-            ServerCount before = counts.get(row.server().name());
+            ServerCount previousCount = counts.get(row.server().name());
             counts.put(
-                    row.server().name(), new ServerCount(row.server(), before == null ? 1 : before.connections() + 1));
+                    row.server().name(),
+                    new ServerCount(row.server(), previousCount == null ? 1 : previousCount.connections() + 1));
         }
         if (counts.isEmpty()) {
             return "";

@@ -32,19 +32,20 @@ public final class ConnectionReportActions {
 
     /** Runs {@code server report connections}. */
     static int serverConnections(CliSession session) throws CommandException {
-        int expected = expectedServers(session);
-        String source = session.args().string("filter");
-        if (source.isEmpty()) {
-            return show(session, fetchConnections(session, session.args().string("account"), expected));
+        int expectedResponses = expectedServers(session);
+        String filterSource = session.args().string("filter");
+        if (filterSource.isEmpty()) {
+            return printConnections(
+                    session, fetchConnections(session, session.args().string("account"), expectedResponses));
         }
         try {
-            FilterExpression filter = FilterExpression.of(source);
+            FilterExpression filter = FilterExpression.parseAllowingUnknownNames(filterSource);
             Instant now = session.now();
             List<ServerConnection> selected =
-                    fetchConnections(session, session.args().string("account"), expected).stream()
+                    fetchConnections(session, session.args().string("account"), expectedResponses).stream()
                             .filter(connection -> filter.test(ExpressionBindings.bind(connection), now))
                             .toList();
-            return show(session, requireNonEmpty(session, selected));
+            return printConnections(session, requireNonEmpty(session, selected));
         } catch (ExpressionException e) {
             // The real CLI repeats the message.
             throw CommandException.of("Invalid expression: " + e.getMessage() + ": " + e.getMessage());
@@ -56,10 +57,11 @@ public final class ConnectionReportActions {
      * responses until no more arrive.
      */
     static int accountConnections(CliSession session) throws CommandException {
-        return show(session, fetchConnections(session, "", 0));
+        return printConnections(session, fetchConnections(session, "", 0));
     }
 
-    private static int show(CliSession session, List<ServerConnection> connections) throws CommandException {
+    private static int printConnections(CliSession session, List<ServerConnection> connections)
+            throws CommandException {
         ParsedArgs args = session.args();
         if (args.isTrue("json")) {
             session.printLine(ReportJson.formatConnections(connections));
@@ -93,7 +95,7 @@ public final class ConnectionReportActions {
         } else if (args.isTrue("json")) {
             session.printLine(ReportJson.formatAccount(accounts.get(0)));
         } else {
-            show(session, connections);
+            printConnections(session, connections);
         }
         return 0;
     }
@@ -105,7 +107,7 @@ public final class ConnectionReportActions {
         return limit > 0 ? (int) limit : new SystemClient(session).activeServers();
     }
 
-    private static List<ServerConnection> fetchConnections(CliSession session, String account, int expected)
+    private static List<ServerConnection> fetchConnections(CliSession session, String account, int expectedResponses)
             throws CommandException {
         ParsedArgs args = session.args();
         MonitorOptions options = new MonitorOptions.Connz(
@@ -121,12 +123,12 @@ public final class ConnectionReportActions {
                 args.string("username"),
                 account,
                 args.string("subject"));
-        Pattern reason = compileReasonPattern(args.string("closed-reason"));
+        Pattern reasonPattern = compileReasonPattern(args.string("closed-reason"));
         List<ServerConnection> connections = new ArrayList<>();
-        for (ApiResponse.Monitor response : requestConnz(session, options, expected)) {
+        for (ApiResponse.Monitor response : requestConnz(session, options, expectedResponses)) {
             if (response.data() instanceof ConnectionList list) {
                 list.entries().stream()
-                        .filter(entry -> reason.matcher(entry.reason()).find())
+                        .filter(entry -> reasonPattern.matcher(entry.reason()).find())
                         .forEach(entry -> connections.add(new ServerConnection(response.server(), entry)));
             }
         }
@@ -144,11 +146,11 @@ public final class ConnectionReportActions {
         return connections;
     }
 
-    private static List<ApiResponse.Monitor> requestConnz(CliSession session, MonitorOptions options, int expected)
-            throws CommandException {
+    private static List<ApiResponse.Monitor> requestConnz(
+            CliSession session, MonitorOptions options, int expectedResponses) throws CommandException {
         session.connection();
         try {
-            return MonitorReportActions.requestAll(session, "CONNZ", options, expected);
+            return MonitorReportActions.requestAll(session, "CONNZ", options, expectedResponses);
         } catch (CommandException e) {
             throw e.message().endsWith("(0)") ? CommandException.of("invalid response received: " + e.message()) : e;
         }

@@ -63,13 +63,13 @@ final class DowngradeReportAction {
             session.printLine("Obtaining JetStream Asset information");
         }
         SystemClient api = new SystemClient(session);
-        int servers = api.activeServers();
-        if (servers == 0) {
+        int serverCount = api.activeServers();
+        if (serverCount == 0) {
             throw CommandException.of("failed to find any active servers before timeout expired");
         }
         DowngradeReportAction report = new DowngradeReportAction(
                 session.args().numberArgument("api"), session.args().isTrue("all"));
-        report.collectAssets(SystemClient.parseJsz(api.jsz(ALL_DETAILS, EventFilter.ALL, servers)));
+        report.collectAssets(SystemClient.parseJsz(api.jsz(ALL_DETAILS, EventFilter.ALL, serverCount)));
         if (json) {
             session.printLine(ReportJson.formatAssets(report.streams, report.consumers));
         } else {
@@ -101,16 +101,17 @@ final class DowngradeReportAction {
         if (streamLevel > targetLevel) {
             streams.add(new Asset(account, stream.name(), "", streamLevel));
         }
-        boolean streamIncompatible = includeDependentConsumers && streamLevel > targetLevel;
+        boolean includeAllConsumers = includeDependentConsumers && streamLevel > targetLevel;
         SortedMap<String, ConsumerInfo> byName = new TreeMap<>();
-        List<ConsumerInfo> reported = stream.consumers();
-        if (reported != null) {
-            reported.forEach(info -> byName.put(info.name(), info));
+        List<ConsumerInfo> reportedConsumers = stream.consumers();
+        if (reportedConsumers != null) {
+            reportedConsumers.forEach(info -> byName.put(info.name(), info));
         }
         byName.forEach((name, consumer) -> {
             int consumerLevel = AssetMetadata.requiredApiLevel(consumer.config().metadata());
-            if (consumerLevel > targetLevel || streamIncompatible) {
-                consumers.add(new Asset(account, stream.name() + (streamIncompatible ? "*" : ""), name, consumerLevel));
+            if (consumerLevel > targetLevel || includeAllConsumers) {
+                consumers.add(
+                        new Asset(account, stream.name() + (includeAllConsumers ? "*" : ""), name, consumerLevel));
             }
         });
     }

@@ -143,7 +143,7 @@ public final class JetStreamReport {
             servers.add(toRow(reply));
         }
         servers = sorted(servers);
-        StringBuilder out = new StringBuilder(summary(servers).render(context));
+        StringBuilder out = new StringBuilder(summaryTable(servers).render(context));
         out.append(style == CliStyle.DOCS ? "" : "\n");
         if (!options.filtered()) {
             out.append(renderMetaGroup(servers));
@@ -248,30 +248,30 @@ public final class JetStreamReport {
         return order == 0 ? byName(a, b) : order;
     }
 
-    private TextTable summary(List<ServerRow> servers) {
+    private TextTable summaryTable(List<ServerRow> servers) {
         String title = options.account().isEmpty()
                 ? "JetStream Summary"
                 : "JetStream Summary for Account " + options.account();
-        boolean domains = style.isModern()
+        boolean showDomains = style.isModern()
                 && servers.stream().anyMatch(server -> !server.domain().isEmpty());
-        TextTable table = TextTable.titled(title).header(summaryHeader(domains));
+        TextTable table = TextTable.titled(title).header(summaryHeader(showDomains));
         List<String> names = names(servers);
         for (int i = 0; i < servers.size(); i++) {
             ServerRow server = servers.get(i);
-            String star = server.isMetaLeader() ? "*" : "";
-            List<Object> row = new ArrayList<>(List.of(names.get(i) + star, server.cluster()));
-            if (domains) {
+            String leaderMark = server.isMetaLeader() ? "*" : "";
+            List<Object> row = new ArrayList<>(List.of(names.get(i) + leaderMark, server.cluster()));
+            if (showDomains) {
                 row.add(server.domain());
             }
-            row.addAll(counts(server));
+            row.addAll(usageCells(server));
             table.row(row);
         }
-        return table.footer(totals(servers, domains));
+        return table.footer(totals(servers, showDomains));
     }
 
-    private List<String> summaryHeader(boolean domains) {
+    private List<String> summaryHeader(boolean showDomains) {
         List<String> header = new ArrayList<>(List.of("Server", "Cluster"));
-        if (domains) {
+        if (showDomains) {
             header.add("Domain");
         }
         header.addAll(List.of("Streams", "Consumers", "Messages", "Bytes", "Memory", "File", "API Req"));
@@ -287,8 +287,8 @@ public final class JetStreamReport {
         return options.compact() && !style.isAscii() ? PeerListFormatter.compact(names) : names;
     }
 
-    private List<Object> counts(ServerRow server) {
-        return counts(
+    private List<Object> usageCells(ServerRow server) {
+        return usageCells(
                 server.streams(),
                 server.consumers(),
                 server.messages(),
@@ -299,7 +299,7 @@ public final class JetStreamReport {
                 style.isModern() ? server.pending() : server.errors());
     }
 
-    private List<Object> totals(List<ServerRow> servers, boolean domains) {
+    private List<Object> totals(List<ServerRow> servers, boolean showDomains) {
         long[] sums = new long[8];
         for (ServerRow server : servers) {
             sums[0] += server.streams();
@@ -311,8 +311,8 @@ public final class JetStreamReport {
             sums[6] += server.requests();
             sums[7] += style.isModern() ? server.pending() : server.errors();
         }
-        List<Object> footer = new ArrayList<>(Collections.nCopies(domains ? 3 : 2, ""));
-        footer.addAll(counts(sums));
+        List<Object> footer = new ArrayList<>(Collections.nCopies(showDomains ? 3 : 2, ""));
+        footer.addAll(usageCells(sums));
         return footer;
     }
 
@@ -320,7 +320,7 @@ public final class JetStreamReport {
      * Formats the streams, consumers, messages, bytes, memory, file and API request cells, then the last cell: Pending
      * (a numeric cell) in the modern style, API Err in the others.
      */
-    private List<Object> counts(long... numbers) {
+    private List<Object> usageCells(long... numbers) {
         List<Object> counts = new ArrayList<>(List.of(
                 Humanize.commas(numbers[0]),
                 Humanize.commas(numbers[1]),
@@ -335,30 +335,30 @@ public final class JetStreamReport {
 
     private String renderMetaGroup(List<ServerRow> servers) {
         List<String> tables = new ArrayList<>();
-        int expected = 0;
+        int metaGroupSize = 0;
         for (ServerRow server : servers) {
             MetaClusterInfo meta = server.reply().data().meta();
             if (meta == null) {
                 continue;
             }
-            expected = Math.max(expected, meta.clusterSize());
+            metaGroupSize = Math.max(metaGroupSize, meta.clusterSize());
             if (server.isMetaLeader()) {
                 tables.add(MetaGroupTable.render(server.reply(), meta, options.compact(), context));
             }
         }
         if (tables.isEmpty()) {
-            return expected == 0 ? "" : noLeaderWarning(expected, servers.size());
+            return metaGroupSize == 0 ? "" : noLeaderWarning(metaGroupSize, servers.size());
         }
         return String.join("\n", style.isModern() ? tables : tables.subList(0, 1));
     }
 
     /** Returns the warning about a missing meta leader. The older styles print none. */
-    private String noLeaderWarning(int expected, int responded) {
+    private String noLeaderWarning(int metaGroupSize, int responderCount) {
         if (!style.isModern()) {
             return "";
         }
-        return "\nWARNING: No cluster meta leader found. The cluster expects " + expected + " nodes but only "
-                + responded + " responded. JetStream operation requires at least " + (expected / 2 + 1)
+        return "\nWARNING: No cluster meta leader found. The cluster expects " + metaGroupSize + " nodes but only "
+                + responderCount + " responded. JetStream operation requires at least " + (metaGroupSize / 2 + 1)
                 + " up nodes.\n";
     }
 

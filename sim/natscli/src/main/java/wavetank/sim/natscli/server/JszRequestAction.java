@@ -23,15 +23,15 @@ final class JszRequestAction {
         ParsedArgs args = session.args();
         session.connection();
         SystemClient api = new SystemClient(session);
-        int expected = (int) args.numberArgument("wait");
+        int expectedResponses = (int) args.numberArgument("wait");
         if (args.isTrue("leader")) {
-            expected = 1;
-        } else if (expected == 0) {
+            expectedResponses = 1;
+        } else if (expectedResponses == 0) {
             boolean singleServer =
                     !args.string("name").isEmpty() || !args.string("host").isEmpty();
-            expected = singleServer ? 1 : api.activeServers();
+            expectedResponses = singleServer ? 1 : api.activeServers();
         }
-        for (CliConnection.Message reply : api.jsz(options(args), serverFilter(args), expected)) {
+        for (CliConnection.Message reply : api.jsz(options(args), serverFilter(args), expectedResponses)) {
             session.printLine(formatResponse(session, reply.payload().text()));
         }
         return 0;

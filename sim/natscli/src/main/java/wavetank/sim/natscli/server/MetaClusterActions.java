@@ -92,7 +92,8 @@ final class MetaClusterActions {
                                 + " peer RAFT group");
     }
 
-    private static boolean isNewLeader(CliSession session, SystemClient system, String leader) throws CommandException {
+    private static boolean isNewLeader(CliSession session, SystemClient system, String oldLeader)
+            throws CommandException {
         String currentLeader;
         try {
             currentLeader = metaOf(system.leaderInfo()).leader();
@@ -100,7 +101,7 @@ final class MetaClusterActions {
             session.log("Failed to retrieve Cluster State: " + e.message());
             return false;
         }
-        if (currentLeader.equals(leader)) {
+        if (currentLeader.equals(oldLeader)) {
             return false;
         }
         session.log(
@@ -192,7 +193,7 @@ final class MetaClusterActions {
 
     private static String removalPrompt(CliSession session, PeerInfo peer, String nameOrId) {
         String state = isClassicStyle(session) ? "" : peer.offline() ? "offline " : "online ";
-        boolean byName = nameOrId.equals(peer.name()) || peer.name().contains(peer.peer());
-        return "Really remove " + state + "peer " + peer.name() + (byName ? "" : " with id " + peer.peer());
+        boolean omitId = nameOrId.equals(peer.name()) || peer.name().contains(peer.peer());
+        return "Really remove " + state + "peer " + peer.name() + (omitId ? "" : " with id " + peer.peer());
     }
 }

@@ -113,7 +113,8 @@ final class MonitorReportActions {
         return session.args().isTrue("json");
     }
 
-    private static SortedMap<String, Double> fetchUsage(CliSession session, boolean memory) throws CommandException {
+    private static SortedMap<String, Double> fetchUsage(CliSession session, boolean memoryInsteadOfCpu)
+            throws CommandException {
         ParsedArgs args = session.args();
         rejectWatchFlag(args);
         session.connection();
@@ -122,7 +123,8 @@ final class MonitorReportActions {
         for (CliConnection.Message reply :
                 new SystemClient(session).requestAll(SystemClient.PING, body, (int) args.numberArgument("limit"))) {
             ApiResponse.Statsz statsz = SystemClient.parseStatsz(reply);
-            double used = memory ? statsz.stats().mem() : statsz.stats().cpu();
+            double used =
+                    memoryInsteadOfCpu ? statsz.stats().mem() : statsz.stats().cpu();
             usage.put(statsz.server().name(), used);
         }
         return usage;
@@ -136,19 +138,20 @@ final class MonitorReportActions {
         }
     }
 
-    static List<ApiResponse.Monitor> requestAll(CliSession session, String service, MonitorOptions options)
+    static List<ApiResponse.Monitor> requestAll(CliSession session, String endpoint, MonitorOptions options)
             throws CommandException {
         rejectWatchFlag(session.args());
         session.connection();
-        return requestAll(session, service, options, (int) session.args().numberArgument("limit"));
+        return requestAll(session, endpoint, options, (int) session.args().numberArgument("limit"));
     }
 
     static List<ApiResponse.Monitor> requestAll(
-            CliSession session, String service, MonitorOptions options, int expected) throws CommandException {
+            CliSession session, String endpoint, MonitorOptions options, int expectedResponses)
+            throws CommandException {
         ApiRequest request = new ApiRequest.Monitor(options, serverFilter(session.args()));
         List<ApiResponse.Monitor> responses = new ArrayList<>();
         for (CliConnection.Message reply : new SystemClient(session)
-                .requestAll(SystemClient.PING + "." + service, RequestWriter.write(request), expected)) {
+                .requestAll(SystemClient.PING + "." + endpoint, RequestWriter.write(request), expectedResponses)) {
             responses.add(SystemClient.parseMonitorResponse(reply));
         }
         return responses;

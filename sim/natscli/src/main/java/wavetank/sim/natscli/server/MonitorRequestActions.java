@@ -146,9 +146,9 @@ final class MonitorRequestActions {
         return (int) args.numberArgument("wait");
     }
 
-    private static int requestAndPrint(CliSession session, String service, MonitorOptions options, int wait)
+    private static int requestAndPrint(CliSession session, String endpoint, MonitorOptions options, int wait)
             throws CommandException {
-        for (CliConnection.Message reply : requestAll(session, service, options, wait)) {
+        for (CliConnection.Message reply : requestAll(session, endpoint, options, wait)) {
             session.printLine(reply.payload().text());
         }
         return 0;
@@ -159,7 +159,7 @@ final class MonitorRequestActions {
      * if that is 0, one from each active server.
      */
     private static List<CliConnection.Message> requestAll(
-            CliSession session, String service, MonitorOptions options, int wait) throws CommandException {
+            CliSession session, String endpoint, MonitorOptions options, int wait) throws CommandException {
         ParsedArgs args = session.args();
         session.connection();
         SystemClient api = new SystemClient(session);
@@ -167,6 +167,6 @@ final class MonitorRequestActions {
                 !args.string("name").isEmpty() || !args.string("host").isEmpty();
         int expected = singleServer ? 1 : wait == 0 ? api.activeServers() : wait;
         ApiRequest request = new ApiRequest.Monitor(options, JszRequestAction.serverFilter(args));
-        return api.requestAll(SystemClient.PING + "." + service, RequestWriter.write(request), expected);
+        return api.requestAll(SystemClient.PING + "." + endpoint, RequestWriter.write(request), expected);
     }
 }

@@ -35,10 +35,10 @@ final class ServerActivityReport {
                     case "api" -> "API Requests";
                     default -> "HA Asset";
                 };
-        List<Statsz> shown = top(servers, server -> sortValue(usage(server), sort), maxRows);
-        TextTable table = TextTable.titled(title(shown.size(), sortLabel, now, context))
+        List<Statsz> topServers = top(servers, server -> sortValue(usage(server), sort), maxRows);
+        TextTable table = TextTable.titled(title(topServers.size(), sortLabel, now, context))
                 .header("Server", "HA Assets", "Memory", "File", "API", "API Errors", "Pending", "Snapshot Time");
-        for (Statsz server : shown) {
+        for (Statsz server : topServers) {
             JetStreamUsage usage = usage(server);
             MetaClusterInfo meta = server.stats().meta();
             boolean isMetaLeader =
@@ -50,8 +50,8 @@ final class ServerActivityReport {
                     Humanize.bytes(usage.storage()),
                     Humanize.commas(usage.api().total()),
                     Humanize.commas(usage.api().errors()),
-                    pending(meta == null ? List.of() : List.of(meta)),
-                    meta != null && isMetaLeader ? snapshot(meta.snapshot(), now, context) : "");
+                    formatPending(meta == null ? List.of() : List.of(meta)),
+                    meta != null && isMetaLeader ? formatSnapshotTime(meta.snapshot(), now, context) : "");
         }
         List<MetaClusterInfo> metas = new ArrayList<>();
         servers.stream()
@@ -65,7 +65,7 @@ final class ServerActivityReport {
                 Humanize.bytes(sum(servers, server -> usage(server).storage())),
                 Humanize.commas(sum(servers, server -> usage(server).api().total())),
                 Humanize.commas(sum(servers, server -> usage(server).api().errors())),
-                pending(metas),
+                formatPending(metas),
                 "");
         return table.render(context);
     }
@@ -85,7 +85,7 @@ final class ServerActivityReport {
         };
     }
 
-    private static String pending(List<MetaClusterInfo> metas) {
+    private static String formatPending(List<MetaClusterInfo> metas) {
         int infos = metas.stream().mapToInt(MetaClusterInfo::pendingInfos).sum();
         int requests = metas.stream().mapToInt(MetaClusterInfo::pendingRequests).sum();
         return Humanize.commas(metas.stream().mapToInt(MetaClusterInfo::pending).sum())
@@ -93,7 +93,7 @@ final class ServerActivityReport {
                 + (requests > 0 ? " / " + Humanize.commas(requests) + " req" : "");
     }
 
-    private static String snapshot(@Nullable MetaSnapshotInfo snapshot, Instant now, ReportContext context) {
+    private static String formatSnapshotTime(@Nullable MetaSnapshotInfo snapshot, Instant now, ReportContext context) {
         if (snapshot == null || ApiTime.isZero(snapshot.lastTime())) {
             return "";
         }
@@ -111,8 +111,9 @@ final class ServerActivityReport {
                 .toList();
     }
 
-    private static String title(int shown, String sortLabel, Instant now, ReportContext context) {
-        return "Top " + shown + " Server activity by " + sortLabel + " at " + Humanize.localTime(now, context.zone());
+    private static String title(int rowCount, String sortLabel, Instant now, ReportContext context) {
+        return "Top " + rowCount + " Server activity by " + sortLabel + " at "
+                + Humanize.localTime(now, context.zone());
     }
 
     private static long sum(List<Statsz> servers, ToLongFunction<Statsz> amount) {

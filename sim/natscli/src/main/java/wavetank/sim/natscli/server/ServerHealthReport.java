@@ -55,13 +55,13 @@ final class ServerHealthReport {
                 response.server().cluster(),
                 response.server().domain(),
                 health.status() + " (" + health.statusCode() + ")");
-        int count = health.errors().size();
-        int shown = count > MAX_ERRORS_SHOWN ? MAX_ERRORS_SHOWN - 1 : count;
-        for (HealthStatus.Problem problem : health.errors().subList(0, shown)) {
+        int errorCount = health.errors().size();
+        int errorsShown = errorCount > MAX_ERRORS_SHOWN ? MAX_ERRORS_SHOWN - 1 : errorCount;
+        for (HealthStatus.Problem problem : health.errors().subList(0, errorsShown)) {
             table.row("", "", "", "", problem.type().name(), problem.error());
         }
-        if (shown < count) {
-            table.row("", "", "", count - shown + " more errors");
+        if (errorsShown < errorCount) {
+            table.row("", "", "", errorCount - errorsShown + " more errors");
         }
     }
 }

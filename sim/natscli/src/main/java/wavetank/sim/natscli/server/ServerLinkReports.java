@@ -93,8 +93,8 @@ final class ServerLinkReports {
         String lastServer = "";
         String lastRemote = "";
         long subscriptions = 0;
-        long in = 0;
-        long out = 0;
+        long inBytes = 0;
+        long outBytes = 0;
         for (Row row : rows) {
             RouteList.Route route = row.route();
             String server = row.server().name();
@@ -118,8 +118,8 @@ final class ServerLinkReports {
             servers.add(server);
             clusters.add(row.server().cluster());
             subscriptions += route.subscriptions();
-            in += route.in().bytes();
-            out += route.out().bytes();
+            inBytes += route.in().bytes();
+            outBytes += route.out().bytes();
         }
         table.footer(
                 Humanize.commas(servers.size()),
@@ -131,14 +131,14 @@ final class ServerLinkReports {
                 "",
                 "",
                 Humanize.commas(subscriptions),
-                Humanize.bytes(in),
-                Humanize.bytes(out));
+                Humanize.bytes(inBytes),
+                Humanize.bytes(outBytes));
     }
 
     /** Formats a round-trip time, in red if it is slow and color is enabled. */
-    private static String formatRtt(long nanos, long slow, ReportContext context) {
+    private static String formatRtt(long nanos, long slowThresholdNanos, ReportContext context) {
         String text = Humanize.duration(CliStyle.MODERN, nanos);
-        return nanos >= slow && context.color() ? "\u001b[31m" + text + "\u001b[0m" : text;
+        return nanos >= slowThresholdNanos && context.color() ? "\u001b[31m" + text + "\u001b[0m" : text;
     }
 
     private static String abbreviate(String account) {

@@ -48,8 +48,8 @@ public final class ServerListReport {
     private static final class ClusterTotals {
         private final String name;
         private int nodes;
-        private int outgoing;
-        private int incoming;
+        private int outgoingGateways;
+        private int incomingGateways;
         private int connections;
 
         ClusterTotals(String name) {
@@ -58,9 +58,9 @@ public final class ServerListReport {
 
         void add(ServerStats stats) {
             nodes++;
-            outgoing += stats.gateways().size();
+            outgoingGateways += stats.gateways().size();
             for (GatewayStat gateway : stats.gateways()) {
-                incoming += gateway.inboundConnections();
+                incomingGateways += gateway.inboundConnections();
             }
             connections += stats.connections();
         }
@@ -163,9 +163,9 @@ public final class ServerListReport {
                 server.cluster(),
                 host,
                 server.version(),
-                jetStream(server),
-                count(stats.connections()),
-                count(stats.subscriptions()),
+                formatJetStream(server),
+                formatCount(stats.connections()),
+                formatCount(stats.subscriptions()),
                 stats.routes().size(),
                 stats.gateways().size(),
                 Humanize.bytes(stats.mem()),
@@ -173,13 +173,13 @@ public final class ServerListReport {
         if (!style.isAscii()) {
             row.add(stats.cores());
         }
-        row.add(count(stats.slowConsumers()));
+        row.add(formatCount(stats.slowConsumers()));
         row.add(Humanize.duration(style, uptime(reply)));
-        row.add(rtt(reply.rttNanos()));
+        row.add(formatRtt(reply.rttNanos()));
         return row;
     }
 
-    private static String jetStream(ServerInfo server) {
+    private static String formatJetStream(ServerInfo server) {
         if (!server.jetStream()) {
             return "no";
         }
@@ -187,26 +187,26 @@ public final class ServerListReport {
     }
 
     /** Formats a round-trip time as a Go duration, rounded to milliseconds except in the ASCII styles. */
-    private String rtt(long nanos) {
+    private String formatRtt(long nanos) {
         return Humanize.goDuration(style.isAscii() ? nanos : (nanos + 500_000) / 1_000_000 * 1_000_000);
     }
 
-    private String count(long value) {
+    private String formatCount(long value) {
         return style.isAscii() ? Long.toString(value) : Humanize.commas(value);
     }
 
     private List<Object> footer() {
-        int jetStreams = 0;
+        int jetStreamServers = 0;
         int connections = 0;
         long subscriptions = 0;
         long memory = 0;
-        long slow = 0;
+        long slowConsumers = 0;
         for (PingReply reply : replies) {
-            jetStreams += server(reply).jetStream() ? 1 : 0;
+            jetStreamServers += server(reply).jetStream() ? 1 : 0;
             connections += stats(reply).connections();
             subscriptions += stats(reply).subscriptions();
             memory += stats(reply).mem();
-            slow += stats(reply).slowConsumers();
+            slowConsumers += stats(reply).slowConsumers();
         }
         int clusters = clusters().size();
         List<Object> footer = new ArrayList<>(List.of(
@@ -214,9 +214,9 @@ public final class ServerListReport {
                 style.isAscii() ? clusters + " Clusters" : Humanize.commas(clusters),
                 style.isAscii() ? replies.size() + " Servers" : Humanize.commas(replies.size()),
                 versionsDiffer() ? MISMATCH_MARK : "",
-                count(jetStreams),
-                count(connections),
-                count(subscriptions),
+                formatCount(jetStreamServers),
+                formatCount(connections),
+                formatCount(subscriptions),
                 routesDiffer() ? MISMATCH_MARK : "",
                 gatewaysDiffer() ? MISMATCH_MARK : "",
                 Humanize.bytes(memory),
@@ -224,7 +224,7 @@ public final class ServerListReport {
         if (!style.isAscii()) {
             footer.add("");
         }
-        footer.addAll(List.of(count(slow), "", ""));
+        footer.addAll(List.of(formatCount(slowConsumers), "", ""));
         return footer;
     }
 
@@ -274,17 +274,22 @@ public final class ServerListReport {
         TextTable table = TextTable.titled("Cluster Overview")
                 .header("Cluster", "Node Count", "Outgoing Gateways", "Incoming Gateways", "Connections");
         int nodes = 0;
-        int outgoing = 0;
-        int incoming = 0;
+        int outgoingGateways = 0;
+        int incomingGateways = 0;
         int connections = 0;
         for (ClusterTotals cluster : clusters) {
-            table.row(cluster.name, cluster.nodes, cluster.outgoing, cluster.incoming, cluster.connections);
+            table.row(
+                    cluster.name,
+                    cluster.nodes,
+                    cluster.outgoingGateways,
+                    cluster.incomingGateways,
+                    cluster.connections);
             nodes += cluster.nodes;
-            outgoing += cluster.outgoing;
-            incoming += cluster.incoming;
+            outgoingGateways += cluster.outgoingGateways;
+            incomingGateways += cluster.incomingGateways;
             connections += cluster.connections;
         }
-        return table.footer("", nodes, outgoing, incoming, connections);
+        return table.footer("", nodes, outgoingGateways, incomingGateways, connections);
     }
 
     private static ServerInfo server(PingReply reply) {

@@ -106,10 +106,10 @@ final class ServerReportActions {
             throw CommandException.of(SystemClient.NO_RESULTS);
         }
         if (args.isTrue("json")) {
-            String all = replies.stream()
+            String jsonArray = replies.stream()
                     .map(reply -> UNKNOWN_FIELDS.matcher(reply.payload().text()).replaceAll(""))
                     .collect(Collectors.joining(",", "[", "]"));
-            session.printLine(GoText.indent(all));
+            session.printLine(GoText.indent(jsonArray));
             return 0;
         }
         ServerListReport.Options options = new ServerListReport.Options(
@@ -152,28 +152,29 @@ final class ServerReportActions {
         ParsedArgs args = session.args();
         CliConnection connection = session.connection();
         Instant start = connection.now();
-        long timeout = session.timeoutMicros();
-        int requested = (int) args.numberArgument("expect");
+        long timeoutMicros = session.timeoutMicros();
+        int expectArgument = (int) args.numberArgument("expect");
         List<CliConnection.Message> responses = connection.requestMany(
                 SystemClient.PING,
                 Headers.NONE,
                 Payload.EMPTY,
-                new CliConnection.GatherLimits(requested, timeout, requested == 0 ? SystemClient.QUIET_MICROS : 0));
-        if (responses.isEmpty() && connection.microsSince(start) < timeout) {
+                new CliConnection.GatherLimits(
+                        expectArgument, timeoutMicros, expectArgument == 0 ? SystemClient.QUIET_MICROS : 0));
+        if (responses.isEmpty() && connection.microsSince(start) < timeoutMicros) {
             session.printLine("503 status from $SYS.REQ.SERVER.PING, ensure a system account is used with appropriate "
                     + "permissions");
             return 1;
         }
         List<PingReply> replies = parseReplies(responses);
-        int expected = requested > 0 || replies.isEmpty()
-                ? requested
+        int expectedServers = expectArgument > 0 || replies.isEmpty()
+                ? expectArgument
                 : replies.get(0).statsz().stats().activeServers();
         replies.forEach(reply -> session.print(ServerPingReport.renderReply(reply, args.isTrue("id"))));
-        long remainingMicros = timeout - connection.microsSince(start);
-        if (replies.size() < expected && remainingMicros > 0) {
+        long remainingMicros = timeoutMicros - connection.microsSince(start);
+        if (replies.size() < expectedServers && remainingMicros > 0) {
             connection.sleep(remainingMicros);
         }
-        session.print(ServerPingReport.renderSummary(replies, expected, args.isTrue("graph")));
+        session.print(ServerPingReport.renderSummary(replies, expectedServers, args.isTrue("graph")));
         return 0;
     }
 }

@@ -25,8 +25,8 @@ final class ServerWatchAction {
     private static final String STATSZ_SUBJECT = "$SYS.SERVER.*.STATSZ";
 
     private final CliSession session;
-    private final SortedMap<String, Statsz> latest = new TreeMap<>();
-    private final List<String> reportedServers = new ArrayList<>();
+    private final SortedMap<String, Statsz> latestByServer = new TreeMap<>();
+    private final List<String> serversSeenThisRound = new ArrayList<>();
 
     private ServerWatchAction(CliSession session) {
         this.session = session;
@@ -70,37 +70,37 @@ final class ServerWatchAction {
         for (CliConnection.Message reply : new SystemClient(session).ping(0)) {
             update(SystemClient.parseStatsz(reply));
         }
-        show();
+        printTable();
         session.connection().subscribe(STATSZ_SUBJECT, "", this::onMessage);
         session.runUntilInterrupted();
         return 0;
     }
 
     private void update(Statsz server) {
-        latest.put(server.server().name(), server);
+        latestByServer.put(server.server().name(), server);
     }
 
     private void onMessage(CliConnection.Message message) {
         try {
             Statsz server = SystemClient.parseStatsz(message);
-            if (reportedServers.contains(server.server().name())) {
-                show();
+            if (serversSeenThisRound.contains(server.server().name())) {
+                printTable();
             }
             update(server);
-            reportedServers.add(server.server().name());
-            if (reportedServers.containsAll(latest.keySet())) {
-                show();
+            serversSeenThisRound.add(server.server().name());
+            if (serversSeenThisRound.containsAll(latestByServer.keySet())) {
+                printTable();
             }
         } catch (CommandException e) {
             session.print(e.message() + "\n");
         }
     }
 
-    private void show() {
-        reportedServers.clear();
+    private void printTable() {
+        serversSeenThisRound.clear();
         ParsedArgs args = session.args();
         session.print(ServerActivityReport.render(
-                List.copyOf(latest.values()),
+                List.copyOf(latestByServer.values()),
                 args.string("sort"),
                 (int) args.number("number"),
                 session.requireConnection().now(),

@@ -45,16 +45,16 @@ final class UsageGraph {
         bars.sort(Comparator.comparingDouble(Map.Entry::getValue));
         double min = bars.isEmpty() ? 0 : bars.get(0).getValue();
         double max = bars.isEmpty() ? 0 : bars.get(bars.size() - 1).getValue();
-        int longest = 0;
+        int nameWidth = 0;
         for (String name : usage.keySet()) {
-            longest = Math.max(longest, name.length());
+            nameWidth = Math.max(nameWidth, name.length());
         }
         int width = width(context);
         StringBuilder out = new StringBuilder(caption).append("\n\n");
         for (Map.Entry<String, Double> bar : bars) {
-            int blocks = blocks(bar.getValue(), min, max, width);
+            int blocks = barLength(bar.getValue(), min, max, width);
             out.append("  ")
-                    .append(" ".repeat(longest - bar.getKey().length()))
+                    .append(" ".repeat(nameWidth - bar.getKey().length()))
                     .append(bar.getKey())
                     .append(": ")
                     .append(blocks == 0 ? "▏" : "█".repeat(blocks))
@@ -73,7 +73,7 @@ final class UsageGraph {
     }
 
     /** Returns the length of a bar. It is 0 for a value of 0, and for the minimum if the values differ. */
-    private static int blocks(double value, double min, double max, int width) {
+    private static int barLength(double value, double min, double max, int width) {
         if (value == 0) {
             return 0;
         }

@@ -71,13 +71,13 @@ final class ClassicStreamInfoRenderer {
                 .row("Replicas", Integer.toString(config.numReplicas()))
                 .row("Discard Policy", config.discard() == Discard.OLD ? "Old" : "New")
                 .row("Duplicate Window", Humanize.goDuration(config.duplicateWindowNanos()))
-                .row("Maximum Messages", ApiValueFormatter.limit(config.maxMsgs()))
-                .row("Maximum Bytes", ApiValueFormatter.byteLimit(config.maxBytes()))
+                .row("Maximum Messages", ApiValueFormatter.formatLimit(config.maxMsgs()))
+                .row("Maximum Bytes", ApiValueFormatter.formatByteLimit(config.maxBytes()))
                 .row(
                         "Maximum Age",
                         config.maxAgeNanos() == -1 ? "unlimited" : Humanize.duration(style, config.maxAgeNanos()))
-                .row("Maximum Message Size", ApiValueFormatter.byteLimit(config.maxMsgSize()))
-                .row("Maximum Consumers", ApiValueFormatter.limit(config.maxConsumers()));
+                .row("Maximum Message Size", ApiValueFormatter.formatByteLimit(config.maxMsgSize()))
+                .row("Maximum Consumers", ApiValueFormatter.formatLimit(config.maxConsumers()));
         addPlacement(lines);
         addReplication(lines);
     }
@@ -98,7 +98,7 @@ final class ClassicStreamInfoRenderer {
         }
         lines.row("Retention", ApiValueFormatter.format(config.retention()))
                 .row("Acknowledgements", Boolean.toString(!config.noAck()))
-                .row("Discard Policy", ApiValueFormatter.discard(config))
+                .row("Discard Policy", ApiValueFormatter.formatDiscard(config))
                 .row("Duplicate Window", Humanize.goDuration(config.duplicateWindowNanos()))
                 .rowIf(config.allowDirect(), "Direct Get", "true")
                 .rowIf(config.mirrorDirect(), "Mirror Direct Get", "true")
@@ -109,14 +109,14 @@ final class ClassicStreamInfoRenderer {
         lines.line("")
                 .line("Limits:")
                 .line("")
-                .row("Maximum Messages", ApiValueFormatter.limit(config.maxMsgs()))
+                .row("Maximum Messages", ApiValueFormatter.formatLimit(config.maxMsgs()))
                 .row("Maximum Per Subject", perSubject <= 0 ? "unlimited" : Humanize.commas(perSubject))
-                .row("Maximum Bytes", ApiValueFormatter.byteLimit(config.maxBytes()))
+                .row("Maximum Bytes", ApiValueFormatter.formatByteLimit(config.maxBytes()))
                 .row(
                         "Maximum Age",
                         config.maxAgeNanos() <= 0 ? "unlimited" : Humanize.duration(style, config.maxAgeNanos()))
-                .row("Maximum Message Size", ApiValueFormatter.byteLimit(config.maxMsgSize()))
-                .row("Maximum Consumers", ApiValueFormatter.limit(config.maxConsumers()));
+                .row("Maximum Message Size", ApiValueFormatter.formatByteLimit(config.maxMsgSize()))
+                .row("Maximum Consumers", ApiValueFormatter.formatLimit(config.maxConsumers()));
         if (config.mirror() != null || !config.sources().isEmpty()) {
             lines.line("").line("Replication:").line("");
             addReplication(lines);
@@ -167,10 +167,10 @@ final class ClassicStreamInfoRenderer {
     }
 
     private void addSourceState(FixedLabelBlock lines, StreamSourceInfo source) {
-        boolean never = source.activeNanos() <= 0 || source.activeNanos() == Humanize.NEVER;
+        boolean neverSeen = source.activeNanos() <= 0 || source.activeNanos() == Humanize.NEVER;
         lines.row("Stream Name", source.name())
                 .row("Lag", Humanize.commas(source.lag()))
-                .row("Last Seen", never ? "never" : Humanize.duration(style, source.activeNanos()));
+                .row("Last Seen", neverSeen ? "never" : Humanize.duration(style, source.activeNanos()));
         if (source.external() != null) {
             lines.row("Ext. API Prefix", source.external().api())
                     .rowIfNotEmpty("Ext. Delivery Prefix", source.external().deliver());

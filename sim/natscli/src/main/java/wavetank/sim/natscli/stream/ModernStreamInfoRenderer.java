@@ -94,7 +94,7 @@ public final class ModernStreamInfoRenderer {
         }
         columns.row("Retention", ApiValueFormatter.format(config.retention()))
                 .row("Acknowledgments", Boolean.toString(!config.noAck()))
-                .row("Discard Policy", ApiValueFormatter.discard(config))
+                .row("Discard Policy", ApiValueFormatter.formatDiscard(config))
                 .row("Duplicate Window", Humanize.duration(context.style(), config.duplicateWindowNanos()))
                 .rowIf(config.allowDirect(), "Direct Get", "true")
                 .rowIf(config.mirrorDirect(), "Mirror Direct Get", "true")
@@ -115,12 +115,12 @@ public final class ModernStreamInfoRenderer {
     private void addLimits(ColumnBlock columns) {
         long perSubject = config.maxMsgsPerSubject();
         columns.section("Limits")
-                .row("Maximum Messages", ApiValueFormatter.limit(config.maxMsgs()))
+                .row("Maximum Messages", ApiValueFormatter.formatLimit(config.maxMsgs()))
                 .row("Maximum Per Subject", perSubject <= 0 ? "unlimited" : Humanize.commas(perSubject))
-                .row("Maximum Bytes", ApiValueFormatter.byteLimit(config.maxBytes()))
+                .row("Maximum Bytes", ApiValueFormatter.formatByteLimit(config.maxBytes()))
                 .row("Maximum Age", maximumAge(config.maxAgeNanos()))
-                .row("Maximum Message Size", ApiValueFormatter.byteLimit(config.maxMsgSize()))
-                .row("Maximum Consumers", ApiValueFormatter.limit(config.maxConsumers()));
+                .row("Maximum Message Size", ApiValueFormatter.formatByteLimit(config.maxMsgSize()))
+                .row("Maximum Consumers", ApiValueFormatter.formatLimit(config.maxConsumers()));
         ConsumerLimits limits = config.consumerLimits();
         columns.rowIf(
                         limits.inactiveThresholdNanos() > 0,
@@ -224,8 +224,8 @@ public final class ModernStreamInfoRenderer {
     }
 
     private String lastSeen(StreamSourceInfo source) {
-        boolean never = source.activeNanos() <= 0 || source.activeNanos() == Humanize.NEVER;
-        return never ? "never" : Humanize.duration(context.style(), source.activeNanos());
+        boolean neverSeen = source.activeNanos() <= 0 || source.activeNanos() == Humanize.NEVER;
+        return neverSeen ? "never" : Humanize.duration(context.style(), source.activeNanos());
     }
 
     private void addState(ColumnBlock columns) {
@@ -271,15 +271,16 @@ public final class ModernStreamInfoRenderer {
 
     /** Formats one line per alternate, with names and clusters right-aligned. */
     static List<String> formatAlternates(List<StreamAlternate> alternates) {
-        int name = 0;
-        int cluster = 0;
+        int nameWidth = 0;
+        int clusterWidth = 0;
         for (StreamAlternate alternate : alternates) {
-            name = Math.max(name, alternate.name().length());
-            cluster = Math.max(cluster, alternate.cluster().length());
+            nameWidth = Math.max(nameWidth, alternate.name().length());
+            clusterWidth = Math.max(clusterWidth, alternate.cluster().length());
         }
         List<String> lines = new ArrayList<>();
         for (StreamAlternate alternate : alternates) {
-            String line = padLeft(alternate.name(), name) + ": Cluster: " + padLeft(alternate.cluster(), cluster);
+            String line =
+                    padLeft(alternate.name(), nameWidth) + ": Cluster: " + padLeft(alternate.cluster(), clusterWidth);
             lines.add(alternate.domain().isEmpty() ? line : line + " Domain: " + alternate.domain());
         }
         return lines;

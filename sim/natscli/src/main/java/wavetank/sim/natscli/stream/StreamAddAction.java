@@ -29,12 +29,12 @@ final class StreamAddAction {
         boolean maxBytesRequired = isMaxBytesRequired(api);
         StreamConfig config = args.string("config").isEmpty()
                 ? StreamConfigWizard.buildConfig(session, limits, maxBytesRequired)
-                : fromFile(session);
+                : readConfigFile(session);
         if (args.isTrue("validate")) {
-            return validate(session, config);
+            return printAndValidate(session, config);
         }
         if (!args.string("output").isEmpty()) {
-            return save(session, config);
+            return saveConfig(session, config);
         }
         requireApiLevel(api, config);
         StreamInfo created;
@@ -77,14 +77,14 @@ final class StreamAddAction {
         }
     }
 
-    private static int validate(CliSession session, StreamConfig config) throws CommandException {
+    private static int printAndValidate(CliSession session, StreamConfig config) throws CommandException {
         session.print(ConfigFiles.toJson(config) + "\n\n");
         requireValid(session, config);
         session.printLine("Configuration is a valid Stream matching io.nats.jetstream.api.v1.stream_configuration");
         return 0;
     }
 
-    private static int save(CliSession session, StreamConfig config) throws CommandException {
+    private static int saveConfig(CliSession session, StreamConfig config) throws CommandException {
         requireValid(session, config);
         String json = ConfigFiles.toJson(config);
         try {
@@ -112,7 +112,7 @@ final class StreamAddAction {
     /**
      * Reads the {@code --config} file and applies the overriding arguments and flags (natscli {@code prepareConfig}).
      */
-    private static StreamConfig fromFile(CliSession session) throws CommandException {
+    private static StreamConfig readConfigFile(CliSession session) throws CommandException {
         ParsedArgs args = session.args();
         StreamConfigBuilder config;
         try {

@@ -60,7 +60,8 @@ final class StreamQuery {
         }
         filter.addCreatedFilter(StreamInfo::created);
         if (args.number("consumers") >= 0) {
-            filter.add(s -> FilterFlags.isAtMost(s.state().consumerCount(), args.number("consumers"), filter.invert));
+            filter.add(s ->
+                    FilterFlags.matchesMaximum(s.state().consumerCount(), args.number("consumers"), filter.invert));
         }
         if (!args.string("subject").isEmpty()) {
             filter.add(s -> s.config().subjects().stream().anyMatch(this::matchesSubjectFlag));

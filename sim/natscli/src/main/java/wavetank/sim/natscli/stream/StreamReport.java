@@ -192,7 +192,7 @@ public final class StreamReport {
     private List<Object> row(StreamInfo stream) {
         String name = stream.config().name();
         String storage = ApiValueFormatter.format(stream.config().storage());
-        String placement = ApiValueFormatter.placement(stream.config());
+        String placement = ApiValueFormatter.formatPlacement(stream.config());
         Object consumers = count(stream.state().consumerCount());
         Object messages = count(stream.state().messages());
         Object bytes = options.raw()

@@ -42,7 +42,7 @@ class CommandLineParserTest {
                 .parse(List.of(args));
     }
 
-    private static ParsedArgs values(String... args) {
+    private static ParsedArgs parseArgs(String... args) {
         ParseResult<String> result = parse(Map.of(), args);
         assertThat(result).isInstanceOf(ParseResult.Run.class);
         return ((ParseResult.Run<String>) result).args();
@@ -63,7 +63,7 @@ class CommandLineParserTest {
 
     @Test
     void acceptsFlagsInAnyPosition() {
-        ParsedArgs args = values("--timeout", "2s", "stream", "-a", "add", "--replicas=3", "X");
+        ParsedArgs args = parseArgs("--timeout", "2s", "stream", "-a", "add", "--replicas=3", "X");
         assertThat(args.durationNanos("timeout")).isEqualTo(2_000_000_000L);
         assertThat(args.isTrue("all")).isTrue();
         assertThat(args.number("replicas")).isEqualTo(3);
@@ -72,22 +72,22 @@ class CommandLineParserTest {
 
     @Test
     void combinesShortFlagsAndAttachedValues() {
-        ParsedArgs args = values("stream", "add", "-ajr5", "X");
+        ParsedArgs args = parseArgs("stream", "add", "-ajr5", "X");
         assertThat(args.isTrue("all")).isTrue();
         assertThat(args.isTrue("json")).isTrue();
         assertThat(args.number("replicas")).isEqualTo(5);
     }
 
     @Test
-    void noPrefixNegatesOnlyNegatableFlags() {
-        assertThat(values("stream", "add", "X").isTrue("ack")).isTrue();
-        assertThat(values("stream", "add", "--no-ack", "X").isTrue("ack")).isFalse();
+    void onlyNegatableFlagsAcceptTheNoPrefix() {
+        assertThat(parseArgs("stream", "add", "X").isTrue("ack")).isTrue();
+        assertThat(parseArgs("stream", "add", "--no-ack", "X").isTrue("ack")).isFalse();
         assertThat(parseError("stream", "add", "--no-json", "X")).isEqualTo("unknown long flag '--no-json' + usage");
     }
 
     @Test
-    void collectsRepeatedFlags() {
-        assertThat(values("stream", "add", "-t", "a", "--tag=b", "X").strings("tag"))
+    void collectsRepeatableFlagsAndRejectsOtherRepeats() {
+        assertThat(parseArgs("stream", "add", "-t", "a", "--tag=b", "X").strings("tag"))
                 .containsExactly("a", "b");
         assertThat(parseError("stream", "add", "--replicas=1", "--replicas=2", "X"))
                 .isEqualTo("flag 'replicas' cannot be repeated + usage");
@@ -95,11 +95,11 @@ class CommandLineParserTest {
 
     @Test
     void afterTwoDashesEverythingIsAnArgument() {
-        assertThat(values("stream", "add", "--", "--json").argument("name")).isEqualTo("--json");
+        assertThat(parseArgs("stream", "add", "--", "--json").argument("name")).isEqualTo("--json");
     }
 
     @Test
-    void theEnvironmentReplacesDefaultsOnly() {
+    void environmentVariableOverridesDefaultButNotExplicitFlag() {
         ParseResult<String> fromEnvironment = parse(Map.of("TOOL_TIMEOUT", "1m"), "stream", "add", "X");
         assertThat(((ParseResult.Run<String>) fromEnvironment).args().durationNanos("timeout"))
                 .isEqualTo(60_000_000_000L);
@@ -138,12 +138,12 @@ class CommandLineParserTest {
         assertThat(parseError("stream", "add", "X", "--meta=a")).isEqualTo("expected KEY=VALUE got 'a'");
         assertThat(parseError("stream", "add", "X", "--config=missing.json"))
                 .isEqualTo("path 'missing.json' does not exist");
-        assertThat(values("stream", "add", "X", "--config=existing.json").string("config"))
+        assertThat(parseArgs("stream", "add", "X", "--config=existing.json").string("config"))
                 .isEqualTo("existing.json");
     }
 
     @Test
-    void helpAndVersionNeedNoCommand() {
+    void helpAndVersionWorkOnIncompleteCommandLines() {
         assertThat(parse(Map.of(), "--version", "bogus")).isInstanceOf(ParseResult.Version.class);
         assertThat(((ParseResult.Help<String>) parse(Map.of(), "stream", "add", "-h")).page())
                 .startsWith("usage: tool stream add [<flags>] <name> [<limit>]\n\nAdds one\n\n");

@@ -162,8 +162,8 @@ final class HumanizeTest {
         assertThat(text).matches("\\d{1,4} B|(\\d\\.\\d|\\d{2,4}) [KMGTPE]iB");
         String[] parts = text.split(" ", 2);
         double unit = Math.pow(1024, "BKMGTPE".indexOf(parts[1].charAt(0)));
-        double shown = Double.parseDouble(parts[0]) * unit;
-        double step = parts[0].contains(".") ? unit / 10 : unit;
-        assertThat(Math.abs(shown - value)).isLessThanOrEqualTo(step * 0.551);
+        double displayedBytes = Double.parseDouble(parts[0]) * unit;
+        double lastDigitBytes = parts[0].contains(".") ? unit / 10 : unit;
+        assertThat(Math.abs(displayedBytes - value)).isLessThanOrEqualTo(lastDigitBytes * 0.551);
     }
 }

@@ -8,14 +8,14 @@ import org.junit.jupiter.api.Test;
 import wavetank.core.api.common.PeerInfo;
 
 final class PeerListFormatterTest {
-    private static final Duration SEEN = Duration.ofMillis(1);
+    private static final Duration LAST_SEEN = Duration.ofMillis(1);
 
     @Test
     void marksTheLeaderAndOfflineOrOutdatedReplicas() {
         PeerInfo offline = new PeerInfo("n2-c1", true, true, 1, 0, "");
-        var cluster = ReportFixtures.cluster("c1", "n3-c1", ReportFixtures.current("n1-c1", SEEN), offline);
+        var cluster = ReportFixtures.cluster("c1", "n3-c1", ReportFixtures.currentPeer("n1-c1", LAST_SEEN), offline);
         assertThat(PeerListFormatter.render(cluster, CliStyle.MODERN)).isEqualTo("n1-c1, n2-c1!, n3-c1*");
-        var lagging = ReportFixtures.cluster("c1", "n3-c1", ReportFixtures.outdated("n1-c1", SEEN, 1));
+        var lagging = ReportFixtures.cluster("c1", "n3-c1", ReportFixtures.outdatedPeer("n1-c1", LAST_SEEN, 1));
         assertThat(PeerListFormatter.render(lagging, CliStyle.CLASSIC)).isEqualTo("n1-c1!, n3-c1*");
         assertThat(PeerListFormatter.render(lagging, CliStyle.DOCS)).isEqualTo("n1-c1, n3-c1*");
     }
@@ -23,7 +23,10 @@ final class PeerListFormatterTest {
     @Test
     void showsNoStarWithoutLeaderAndNothingWithoutCluster() {
         var leaderless = ReportFixtures.cluster(
-                "c1", "", ReportFixtures.current("n1-c1", SEEN), ReportFixtures.outdated("n2-c1", SEEN, 0));
+                "c1",
+                "",
+                ReportFixtures.currentPeer("n1-c1", LAST_SEEN),
+                ReportFixtures.outdatedPeer("n2-c1", LAST_SEEN, 0));
         assertThat(PeerListFormatter.render(leaderless, CliStyle.MODERN)).isEqualTo("n1-c1, n2-c1!");
         assertThat(PeerListFormatter.render(null, CliStyle.MODERN)).isEmpty();
     }

@@ -31,12 +31,12 @@ public final class ReportFixtures {
 
     private ReportFixtures() {}
 
-    public static PeerInfo current(String name, Duration seen) {
-        return new PeerInfo(name, true, false, seen.toNanos(), 0, "");
+    public static PeerInfo currentPeer(String name, Duration lastSeen) {
+        return new PeerInfo(name, true, false, lastSeen.toNanos(), 0, "");
     }
 
-    public static PeerInfo outdated(String name, Duration seen, long lag) {
-        return new PeerInfo(name, false, false, seen.toNanos(), lag, "");
+    public static PeerInfo outdatedPeer(String name, Duration lastSeen, long lag) {
+        return new PeerInfo(name, false, false, lastSeen.toNanos(), lag, "");
     }
 
     public static ClusterInfo cluster(String name, String leader, PeerInfo... replicas) {
@@ -47,7 +47,7 @@ public final class ReportFixtures {
     public static ClusterInfo group(String name, String leader, String... followers) {
         List<PeerInfo> replicas = new ArrayList<>();
         for (String follower : followers) {
-            replicas.add(current(follower, Duration.ofMillis(70)));
+            replicas.add(currentPeer(follower, Duration.ofMillis(70)));
         }
         return new ClusterInfo(name, "", leader, ApiTime.ZERO, false, "", replicas);
     }

@@ -20,7 +20,7 @@ final class TextTableTest {
     private static final ReportContext CLASSIC = ReportContext.of(CliStyle.CLASSIC);
 
     @Test
-    void modernStyleRightAlignsNumbersAndPadsTitleOnTheLeft() {
+    void modernStyleRightAlignsNumbersAndPutsOddTitlePaddingOnTheLeft() {
         TextTable table = TextTable.titled("Title")
                 .header("Head1", "Number")
                 .row("a", 1)
@@ -46,7 +46,7 @@ final class TextTableTest {
     }
 
     @Test
-    void classicStyleLeftAlignsCellsAndPadsTitleOnTheRight() {
+    void classicStyleLeftAlignsCellsAndPutsOddTitlePaddingOnTheRight() {
         TextTable table =
                 TextTable.titled("Title").header("Head1", "Number").row("a", 1).footer("total", 23);
         assertThat(table.render(CLASSIC))
@@ -139,7 +139,7 @@ final class TextTableTest {
     }
 
     @Test
-    void plainFormatsMarkNumbersAndEscapeTheirSeparators() {
+    void rendersMarkdownCsvAndTsv() {
         TextTable table = TextTable.titled("Report")
                 .header("Replicas", "Count")
                 .row("n1-c1, n2-c1*", 1)
@@ -201,7 +201,7 @@ final class TextTableTest {
     }
 
     @Property
-    void compactionRemovesOneCommonSuffix(
+    void compactingServerNamesRemovesTheSameSuffixFromEach(
             @ForAll @Size(min = 1, max = 5) List<@net.jqwik.api.From("host") String> names) {
         Assume.that(names.stream().distinct().count() == names.size());
         List<String> compacted = PeerListFormatter.compact(names);
@@ -210,11 +210,11 @@ final class TextTableTest {
             assertThat(names.get(i)).startsWith(compacted.get(i));
             assertThat(compacted.get(i)).isNotEmpty();
         }
-        List<String> tails = new ArrayList<>();
+        List<String> removedSuffixes = new ArrayList<>();
         for (int i = 0; i < names.size(); i++) {
-            tails.add(names.get(i).substring(compacted.get(i).length()));
+            removedSuffixes.add(names.get(i).substring(compacted.get(i).length()));
         }
-        assertThat(tails.stream().distinct()).hasSize(1);
+        assertThat(removedSuffixes.stream().distinct()).hasSize(1);
     }
 
     @Provide

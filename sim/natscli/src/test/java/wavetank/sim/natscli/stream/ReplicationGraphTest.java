@@ -57,7 +57,7 @@ class ReplicationGraphTest {
     }
 
     @Test
-    void streamsThatDoNotReplicateHaveNoGraph() {
+    void graphIsEmptyWithoutMirrorsOrSources() {
         assertThat(dot(ReportFixtures.streams(stream(ReportFixtures.config("ORDERS")))))
                 .isEmpty();
     }
