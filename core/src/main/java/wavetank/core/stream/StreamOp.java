@@ -13,7 +13,8 @@ public sealed interface StreamOp extends Operation {
      * A message to store.
      *
      * @param message the message, with the sequence that it receives if no earlier operation fails
-     * @param lseq the leader's preceding sequence, including failed operations
+     * @param lseq the leader's last sequence before this message, counting messages that were committed but not
+     *     stored (NATS {@code lseq})
      */
     record Message(StoredMessage message, Inbox reply, long lseq) implements StreamOp {
         private static final int FIXED_BYTES = 28;
@@ -96,8 +97,8 @@ public sealed interface StreamOp extends Operation {
     }
 
     /**
-     * An advance of a mirror's last sequence to {@code to}, past messages that the origin deleted or that the filter
-     * excludes.
+     * An operation that advances a mirror's last sequence to {@code to}, past messages that the origin deleted or that
+     * the filter excludes.
      */
     record Skip(long to) implements StreamOp {
         @Override

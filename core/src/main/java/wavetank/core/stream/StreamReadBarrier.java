@@ -5,8 +5,8 @@ import org.jspecify.annotations.Nullable;
 import wavetank.core.raft.RaftMember;
 
 /**
- * The gate for reads from a stream replica. nats-server serves reads immediately. In the {@code textbook} profile, only
- * the leader serves them, after a committed log entry confirms its leadership (Raft §8).
+ * The leadership check before a read from a stream replica. nats-server has none and serves reads immediately. In the
+ * {@code textbook} profile, only the leader serves them, after a committed log entry confirms its leadership (Raft §8).
  */
 final class StreamReadBarrier {
     /** Pending reads by the id in their {@link StreamOp.ReadBarrier}; never iterated. */
@@ -18,8 +18,8 @@ final class StreamReadBarrier {
     private long lastReadId;
 
     /**
-     * Runs the read now or once leadership is confirmed. A follower that needs confirmation drops it. {@code raft} is
-     * null for an unreplicated stream.
+     * Runs the read now or, if the profile confirms reads, once leadership is confirmed; a follower then drops the
+     * read. {@code raft} is null for an unreplicated stream.
      */
     void read(@Nullable RaftMember raft, boolean isLeader, long leaderTerm, Runnable callback) {
         if (raft == null || !raft.view().profile().confirmsReads()) {

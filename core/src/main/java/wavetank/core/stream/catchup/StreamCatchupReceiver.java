@@ -28,7 +28,10 @@ public final class StreamCatchupReceiver {
         /** Stops the replica permanently. */
         void halt(String reason);
 
-        /** Called when there is no leader or the leader does not respond. */
+        /**
+         * Called when the catch-up is abandoned: there is no leader, this replica has become the leader, or all
+         * attempts have failed.
+         */
         void onCatchupFailed(String reason);
     }
 

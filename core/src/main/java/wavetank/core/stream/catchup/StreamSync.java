@@ -3,7 +3,10 @@ package wavetank.core.stream.catchup;
 import java.util.List;
 import wavetank.core.stream.store.StoredMessage;
 
-/** The stream catch-up protocol between replicas ({@code $JSC.SYNC…}). {@code session} identifies the attempt. */
+/**
+ * The stream catch-up protocol between replicas ({@code $JSC.SYNC…}). The follower chooses a new {@code session} number
+ * for each request, and all related messages carry it.
+ */
 public sealed interface StreamSync {
     /** Returns the approximate wire size in bytes. */
     int size();

@@ -100,7 +100,10 @@ final class StoreJournal {
     private final Deque<Change> changes = new ArrayDeque<>(1);
     private final SyncTimer syncs = new SyncTimer();
 
-    /** Number of changes so far. The next two fields count those on disk, and those on disk or in the page cache. */
+    /**
+     * Number of changes so far. {@code durableChanges} counts those on disk, and {@code writtenChanges} those on disk
+     * or in the page cache.
+     */
     private long totalChanges;
 
     private long durable;

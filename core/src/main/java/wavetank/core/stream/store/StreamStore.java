@@ -54,7 +54,7 @@ public final class StreamStore {
     /** Undo log for crashes; null for a memory store. */
     private @Nullable StoreJournal journal;
 
-    /** Never iterated, so hash order cannot affect a run. */
+    /** The state of each subject. The map is never iterated, so hash order cannot affect a run. */
     private final Object2ObjectOpenHashMap<String, SubjectState> subjects = new Object2ObjectOpenHashMap<>(1);
 
     public StreamStore(StreamConfig config) {

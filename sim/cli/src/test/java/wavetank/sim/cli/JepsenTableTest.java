@@ -18,7 +18,10 @@ import wavetank.sim.cli.support.ExitCodes;
 import wavetank.sim.cli.support.ScenarioFiles;
 import wavetank.sim.scenario.Scenario;
 
-/** Reproduces Jepsen's findings on NATS with two seeds per scenario. The table in the documentation uses 100. */
+/**
+ * Reproduces Jepsen's findings on NATS with two seeds per scenario. The table in
+ * {@code docs/how-to/reproduce-jepsen-findings.md} uses 100 seeds.
+ */
 final class JepsenTableTest {
     private static final String RUNS = "2";
 

@@ -57,7 +57,7 @@ final class ReadmeTest {
         }
     }
 
-    /** {@code .ci/readme} regenerates the output. */
+    /** If this test fails after an intended change, run {@code .ci/readme} to regenerate the output in the README. */
     @Test
     void documentedOutputMatchesRealOutput() throws IOException {
         String path = "scenarios/administration.yaml";

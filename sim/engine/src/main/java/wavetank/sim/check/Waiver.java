@@ -54,7 +54,7 @@ public enum Waiver {
      * log after the message has arrived deletes it. Observed on nats-server 2.14.5.
      */
     PREMATURE_DELETE,
-    /** In 2.14.5: a stream replica has halted and applies no further entries. */
+    /** In 2.14.5, a stream replica has halted and applies no further entries. */
     REPLICA_HALTED,
     /** In 2.12.1, a server continues without a snapshot that it cannot read (NATS issue 7556). */
     SNAPSHOT_IGNORED,

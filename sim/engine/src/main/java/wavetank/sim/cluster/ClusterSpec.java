@@ -79,7 +79,8 @@ public record ClusterSpec(
     /** Latencies of a disk write and of an fsync. */
     public record Disk(Latency write, Latency sync) {
         /**
-         * Write 30us, sync lognormal(1600us, 13ms).
+         * The default latencies: 30 µs per write, and lognormal syncs with a median of 1.6 ms and a 99th percentile of
+         * 13 ms.
          *
          * <p>The median is fitted to measured leadership transfers, which take four to five synced writes in sequence
          * (0.7 ms each on an idle machine). The spread comes from synced writes on a loaded machine, with median : p95

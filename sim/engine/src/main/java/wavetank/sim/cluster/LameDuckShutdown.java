@@ -13,7 +13,10 @@ import wavetank.sim.cluster.raft.MultiRaftRuntime;
  * clients are disconnected one by one after a grace period, and the process exits.
  */
 final class LameDuckShutdown {
-    /** Upper bound as in NATS, so that ten clients do not take two minutes. */
+    /**
+     * Maximum time between two client disconnects, as in NATS. Without it, even a few clients would be spread over the
+     * whole lame-duck period.
+     */
     private static final long MAX_CLOSE_INTERVAL = Micros.SECOND;
 
     private final MultiRaftRuntime runtime;

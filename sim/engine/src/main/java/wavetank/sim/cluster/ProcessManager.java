@@ -68,7 +68,7 @@ final class ProcessManager {
     }
 
     /**
-     * Sends SIGKILL: the process ends immediately and its connections close. Data written to the operating system
+     * Simulates SIGKILL: the process ends immediately and its connections close. Data written to the operating system
      * survives.
      */
     void kill(SimServer host) {
@@ -117,7 +117,7 @@ final class ProcessManager {
         runtime.observer().onServerStateChange(runtime.now(), host.index(), host.state());
     }
 
-    /** Sends SIGTERM: the server transfers its leaderships, notifies its peers and exits. */
+    /** Simulates SIGTERM: the server transfers its leaderships, notifies its peers and exits. */
     void stop(SimServer host) {
         JetStreamServer server = host.serverOrNull();
         assert server != null : host.name() + " is not running";
@@ -155,7 +155,7 @@ final class ProcessManager {
                 .start(wasLeader ? LAME_DUCK_PAUSE : 0);
     }
 
-    /** Sends SIGSTOP: the process does nothing, and incoming messages are queued. */
+    /** Simulates SIGSTOP: the process does nothing, and incoming messages are queued. */
     void pause(SimServer host) {
         host.pause();
         notifyStateChange(host);
@@ -180,7 +180,7 @@ final class ProcessManager {
         });
     }
 
-    /** Sends SIGCONT: the process handles its queued messages in order, then its expired timers. */
+    /** Simulates SIGCONT: the process handles its queued messages in order, then its expired timers. */
     void resume(SimServer host) {
         host.resume();
         notifyStateChange(host);

@@ -139,7 +139,7 @@ public final class RaftSimulation {
         loop.runUntil(time);
     }
 
-    /** Runs until {@code done} is true, for at most {@code micros}, and returns whether it became true. */
+    /** Runs until {@code done} is true, for at most {@code micros} µs from now, and returns whether it became true. */
     public boolean runUntil(long micros, BooleanSupplier done) {
         return loop.runUntil(now() + micros, done);
     }
@@ -152,7 +152,7 @@ public final class RaftSimulation {
         return runUntil(30 * SECOND, () -> simulationGroups.stream().allMatch(RaftSimulationGroup::hasStableLeader));
     }
 
-    /** Returns the number of events so far, including skipped ones. */
+    /** Returns the number of events so far, including those that were skipped while groups were quiesced. */
     public long eventCount() {
         return loop.eventCount();
     }
@@ -183,7 +183,7 @@ public final class RaftSimulation {
         return servers.get(server).state() == ServerState.UP;
     }
 
-    /** Sends SIGKILL: the server's members stop immediately and its connections close. Its files survive. */
+    /** Simulates SIGKILL: the server's members stop immediately and its connections close. Its files survive. */
     public void kill(int server) {
         assert isUp(server) || isPaused(server) : server + " is not running";
         servers.get(server).halt(ServerState.KILLED);
@@ -234,13 +234,13 @@ public final class RaftSimulation {
         }
     }
 
-    /** Sends SIGSTOP: the process does nothing, and incoming messages are queued. */
+    /** Simulates SIGSTOP: the process does nothing, and incoming messages are queued. */
     public void pause(int server) {
         assert isUp(server) : server + " is not running";
         servers.get(server).pause();
     }
 
-    /** Sends SIGCONT: the process handles its queued messages in order, then its expired timers. */
+    /** Simulates SIGCONT: the process handles its queued messages in order, then its expired timers. */
     public void resume(int server) {
         SimServer host = servers.get(server);
         assert host.isPaused() : server + " is not paused";

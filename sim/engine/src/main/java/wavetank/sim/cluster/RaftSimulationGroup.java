@@ -27,7 +27,7 @@ public final class RaftSimulationGroup {
 
     private int leader = RaftView.NO_PEER;
 
-    /** Term of {@link #leader}. The notification of an earlier term's leader can arrive later. */
+    /** Term of {@link #leader}, used to ignore a late notification from the leader of an earlier term. */
     private long leaderTerm;
 
     private int elections;
@@ -64,7 +64,7 @@ public final class RaftSimulationGroup {
         return member(server).view().applied();
     }
 
-    /** Returns the node on the server, which must be running. */
+    /** Returns a view of the Raft node on the server, which must be running. */
     public RaftView node(int server) {
         return member(server).view();
     }
@@ -212,7 +212,7 @@ public final class RaftSimulationGroup {
         if ((initialPeers >>> index & 1) == 0) {
             return;
         }
-        boolean restarted = group.hasSlot(index); // Restarting on an empty disk means data was lost.
+        boolean restarted = group.hasSlot(index); // A member that restarts without storage has lost its data.
         RaftStorage storage = server.storage(group.name);
         boolean fresh = storage == null;
         if (storage == null) {

@@ -80,7 +80,7 @@ final class RouteManager {
     }
 
     /**
-     * Closes the connection of an ended process to a peer.
+     * Closes the connection between a process that has ended and one of its peers.
      *
      * @param graceful whether the messages that the process has already written are still delivered
      */

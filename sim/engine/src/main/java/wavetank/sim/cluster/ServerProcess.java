@@ -52,7 +52,7 @@ final class ServerProcess implements ServerRuntime {
     private final SourceTrafficPublisher sourceTraffic;
     private boolean connected;
 
-    /** Whether the loops of its Raft nodes have started. */
+    /** Whether this process has started running its Raft nodes. */
     private boolean raftStarted;
 
     /** Creates the process of the host's current incarnation. */

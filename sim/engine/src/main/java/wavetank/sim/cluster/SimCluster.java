@@ -209,7 +209,7 @@ public final class SimCluster {
     }
 
     /**
-     * Sends SIGKILL: the process ends immediately and its connections close. Data written to the operating system
+     * Simulates SIGKILL: the process ends immediately and its connections close. Data written to the operating system
      * survives.
      */
     public void kill(SimServer host) {
@@ -224,7 +224,7 @@ public final class SimCluster {
         processes.powerOff(host, mode);
     }
 
-    /** Sends SIGTERM: the server transfers its leaderships, notifies its peers and exits. */
+    /** Simulates SIGTERM: the server transfers its leaderships, notifies its peers and exits. */
     public void stop(SimServer host) {
         processes.stop(host);
     }
@@ -242,12 +242,12 @@ public final class SimCluster {
         processes.lameDuck(host);
     }
 
-    /** Sends SIGSTOP: the process does nothing, and incoming messages are queued. */
+    /** Simulates SIGSTOP: the process does nothing, and incoming messages are queued. */
     public void pause(SimServer host) {
         processes.pause(host);
     }
 
-    /** Sends SIGCONT: the process handles its queued messages in order, then its expired timers. */
+    /** Simulates SIGCONT: the process handles its queued messages in order, then its expired timers. */
     public void resume(SimServer host) {
         processes.resume(host);
     }

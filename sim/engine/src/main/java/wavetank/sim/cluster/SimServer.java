@@ -35,7 +35,7 @@ public final class SimServer extends Host {
 
     private final ClusterSpec.Server spec;
 
-    /** Holds the Raft storage that is on this machine's disk. */
+    /** The runtime, which keeps the Raft storage of all machines, including this one. */
     private final MultiRaftRuntime runtime;
 
     private final ServerDisk disk = new ServerDisk();
@@ -286,7 +286,8 @@ public final class SimServer extends Host {
     /**
      * Returns the names of the groups stored on this machine.
      *
-     * @param memoryOnly return only groups whose log, or whose data if they have no log, is in memory
+     * @param memoryOnly whether to return only the groups that use memory storage, including unreplicated ones,
+     *     which have no Raft log
      */
     List<String> storedGroupNames(boolean memoryOnly) {
         List<String> names = new ArrayList<>();

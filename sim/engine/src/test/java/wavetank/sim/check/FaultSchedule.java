@@ -35,10 +35,10 @@ record FaultSchedule(RaftProfile profile, int peers, long seed, NetworkProfile n
         SNAPSHOT,
         PAUSE_APPLY,
         RESUME_APPLY,
-        /** This and the next kind change the membership. */
+        /** Adds a peer. This kind and the next change the membership. */
         ADD,
         REMOVE,
-        /** This and the following kinds lose stored data. */
+        /** Wipes a disk. This kind and the following ones lose stored data. */
         WIPE,
         CORRUPT_SNAPSHOT,
         POWER_OFF;
@@ -64,7 +64,14 @@ record FaultSchedule(RaftProfile profile, int peers, long seed, NetworkProfile n
         DATAGRAMS
     }
 
-    /** One step: its kind, two arguments that select servers or amounts, and the time to run afterwards. */
+    /**
+     * One step of the schedule.
+     *
+     * @param a selects the server; for {@code SLOW}, also the latency
+     * @param b selects a second server, one side of a partition, a loss rate, a proposal count or a policy for
+     *     unsynced writes, depending on the kind
+     * @param millis time to run after the step
+     */
     record Step(Kind kind, int a, int b, int millis) {}
 
     FaultSchedule {

@@ -23,8 +23,8 @@ import wavetank.sim.cluster.RaftSimulationGroup;
 import wavetank.sim.net.Latency;
 
 /**
- * Runs a fault schedule on one simulated Raft group with the checkers enabled. Faults last at least five virtual
- * minutes. All faults are then healed and the group must converge.
+ * Runs a fault schedule on one simulated Raft group with the checkers enabled. The fault phase lasts at least five
+ * virtual minutes. Unless data was lost, all faults are then healed and the group must converge.
  */
 final class FaultScheduleRunner {
     private static final long MIN_FAULT_DURATION = 5 * MINUTE;
@@ -47,7 +47,7 @@ final class FaultScheduleRunner {
 
     static final String OWN_REMOVAL = "; blocked by its own in-flight membership change: peer ";
 
-    /** Fixed here so that changes to the defaults do not change the meaning of a seed. */
+    /** The disk latencies, pinned here so that a change of the defaults does not change what a seed produces. */
     private static final ClusterSpec.Disk DISK =
             new ClusterSpec.Disk(Latency.fixed(30), Latency.lognormal(1_000, 8_000));
 
@@ -438,7 +438,10 @@ final class FaultScheduleRunner {
         return runUntil(CATCHUP_TIMEOUT, this::allAreCurrent);
     }
 
-    /** Reports L1. A leader that was paused may have appeared to lead briefly after resuming. */
+    /**
+     * Reports that no leader was elected (L1). This is also reached if a resumed former leader briefly appeared to lead
+     * and then stepped down.
+     */
     private void reportNoLeader() {
         report(Invariant.L1, "a leader within " + LEADER_TIMEOUT / SECOND + " s", "none" + describeBlockedMembers());
     }

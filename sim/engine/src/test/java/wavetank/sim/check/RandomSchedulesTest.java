@@ -67,10 +67,10 @@ class RandomSchedulesTest {
     }
 
     /**
-     * nats-server 2.14.5 has known defects here (see {@code SpeculativeMembershipProtocol} and
-     * sim/conformance/membership). Two concurrent changes (S9) occur in 5 of 1,000 schedules. A member with the only
-     * sufficient log does not campaign during its own removal (L1) in 1 of 1,000. S4 or S6 fail in 2 of 10,000, and S1,
-     * S2 or L2 less often. In every case the checker must have detected the underlying defect.
+     * nats-server 2.14.5 has known defects in membership changes (see {@code SpeculativeMembershipProtocol} and
+     * sim/conformance/membership). Two concurrent changes (S9) occur in 5 of 1,000 schedules. In 1 of 1,000, the only
+     * member whose log can win an election does not campaign during its own removal (L1). S4 or S6 fail in 2 of 10,000,
+     * and S1, S2 or L2 less often. In every case the checker must have detected the underlying defect.
      */
     @Property(tries = 60, shrinking = ShrinkingMode.BOUNDED)
     void serverShowsOnlyKnownDefectsWithoutDataLoss(@ForAll("server") FaultSchedule schedule) {
@@ -104,8 +104,8 @@ class RandomSchedulesTest {
     }
 
     /**
-     * The leader is paused while a response is in flight. The follower campaigns in later terms and then loses the
-     * entry.
+     * The leader is paused while a follower's acknowledgment is in flight. The follower campaigns in later terms and
+     * then loses the acknowledged entry in a power failure.
      */
     @Example
     void acknowledgmentCountsEvenIfEntryIsLostInLaterTerm() {
@@ -120,7 +120,7 @@ class RandomSchedulesTest {
                 .isEmpty();
     }
 
-    /** An older heartbeat delivered after an entry would truncate that entry. */
+    /** Guards against reordering: an older heartbeat that was delivered after an entry would truncate that entry. */
     @Example
     void messagesReceivedDuringPauseAreNotDelayedByLaterLinkCut() {
         List<Step> steps = List.of(
@@ -136,7 +136,10 @@ class RandomSchedulesTest {
         assertThat(FaultScheduleRunner.run(schedule)).isEmpty();
     }
 
-    /** The member was once the only one and has stored, but not committed, the addition of the others. */
+    /**
+     * The member that loses its log was once the group's only member, and has stored but not committed the entries that
+     * add the others.
+     */
     @Example
     void textbookMemberRemembersPeersAfterLosingItsLog() {
         List<Step> steps = List.of(
@@ -176,8 +179,8 @@ class RandomSchedulesTest {
     }
 
     /**
-     * The member with the snapshot must then reset its log; see {@code TestDefectResetKeepsTheIndexOfTheSnapshot} in
-     * sim/conformance/membership.
+     * The new leader lacks entries that another member holds only in its snapshot, so that member must reset its log.
+     * See {@code TestDefectResetKeepsTheIndexOfTheSnapshot} in sim/conformance/membership.
      */
     @Example
     void detectsLeaderMissingEntriesHeldOnlyInSnapshot() {

@@ -193,7 +193,10 @@ final class MostlyIdleRun {
         runFor(1 + draw(new long[] {1, 3, 30, 400}[(int) draw(4)] * heartbeatInterval));
     }
 
-    /** Performs an action between two runs of the loop, or schedules one or more actions as events. */
+    /**
+     * Either performs a random action directly, while the event loop is not running, or schedules one or more actions
+     * as events.
+     */
     private void injectActions() {
         if (draw(2) == 0) {
             randomAction().run();
@@ -292,7 +295,9 @@ final class MostlyIdleRun {
         }
     }
 
-    /** Returns a latency that can make a response arrive after the next heartbeat, always or sometimes. */
+    /**
+     * Returns a fixed or variable latency that can be high enough for a response to arrive after the next heartbeat.
+     */
     private Latency slowLatency(long number) {
         return number % 2 == 0
                 ? Latency.fixed(1 + number * heartbeatInterval / 1_200)

@@ -19,8 +19,8 @@ class QuiescenceEquivalenceTest {
     private static final int STEPS = 12;
 
     /**
-     * Spare capacity, caches, state left from an earlier leadership, and fields with several equivalent encodings. The
-     * captured states cover their meaning.
+     * Fields that may differ: spare capacity, caches, state left from an earlier leadership, and values with several
+     * equivalent encodings. Their observable effects are compared through {@link MostlyIdleRun#states}.
      */
     private static final String[] IGNORED_FIELDS = {
         ".*leaderState.(acks|proposals|cachedPeerState|spareCatchup|lastAppendAt|announcedAt)",
@@ -99,7 +99,7 @@ class QuiescenceEquivalenceTest {
         assertThat(eventsHandledDuring(simulation, HOUR)).isZero();
     }
 
-    /** A fault that holds messages somewhere, loses them and is then repaired. */
+    /** A fault that loses or holds back messages and is then repaired. */
     enum TransientFault {
         KILLED {
             @Override

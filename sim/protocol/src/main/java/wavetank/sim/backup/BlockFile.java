@@ -51,7 +51,10 @@ final class BlockFile {
     private static final int HEADERS_LENGTH = 4;
     private static final int WITH_HEADERS = 1 << 31;
 
-    /** The range of header bytes that the checksum covers: sequence and timestamp. */
+    /**
+     * Offsets within a record. Of the record header, the checksum covers only the bytes between them: sequence and
+     * timestamp.
+     */
     private static final int CHECKED_FROM = 4;
 
     private static final int CHECKED_TO = 20;

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  */
 record BlockIndex(long lastSeq, long lastTimeNanos, SortedMap<Integer, Block> blocks, int lastFile, long lastChecksum) {
     /**
-     * The live sequences of a block: first to last inclusive, minus {@code deleted}, whose bit 0 is sequence
-     * {@code base}.
+     * The live sequences of a block: {@code firstSeq} to {@code lastSeq} inclusive, except those in {@code deleted},
+     * whose bit 0 stands for sequence {@code base}.
      */
     record Block(long firstSeq, long lastSeq, long base, BitSet deleted) {
         boolean contains(long seq) {

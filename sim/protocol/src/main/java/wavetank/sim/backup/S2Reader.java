@@ -25,8 +25,8 @@ final class S2Reader {
     private String error = "";
 
     /**
-     * Consumes the next chunk. Returns the error that left some input unread, or an empty string. An error in the very
-     * last bytes of the chunk is reported by the next call or by {@link #finish}.
+     * Consumes the next chunk and returns an error message, or an empty string. An error that is found only when the
+     * chunk has been read completely is reported by the next call or by {@link #finish}.
      */
     String feed(byte[] bytes) {
         if (!error.isEmpty()) {

@@ -15,8 +15,8 @@ final class S2Test {
     private static final String ORDERS = "orders.1 orders.2 orders.3 ";
 
     /**
-     * The blocks come from the Go library that nats-server uses. Both contain repeat codes, one of them 70,000 bytes
-     * long.
+     * The blocks come from the Go library that nats-server uses. Both contain repeat codes, and one repeat is about
+     * 70,000 bytes long.
      */
     @Test
     void decodesBlocksFromTheGoLibrary() {

@@ -51,7 +51,7 @@ final class ClusterOptions {
         return builder.build();
     }
 
-    /** Returns the scenario's source text in self-contained form. */
+    /** Returns the scenario as YAML with the topology inlined, so that it needs no configuration files. */
     String scenarioText(String file, Scenario scenario) {
         return file.isEmpty()
                 ? TopologyWriter.format(scenario)

@@ -116,8 +116,8 @@ public final class NatsCommand implements Callable<Integer> {
     }
 
     /**
-     * Returns a copy without the settle phase and expectations, so that faults are still active at the end of
-     * {@code run for}.
+     * Returns a copy that neither heals the faults at the end of the timeline nor checks expectations, so that the
+     * command sees the faults that are still active.
      */
     private static Scenario withoutSettling(Scenario scenario) {
         return scenario.toBuilder()

@@ -82,7 +82,10 @@ final class OptionValues {
         return topology;
     }
 
-    /** Parses a virtual time in µs after t0. The word {@code end} yields {@link Micros#NEVER}. */
+    /**
+     * Parses a time such as {@code 45s} into virtual µs from the start of the timeline. The word {@code end} yields
+     * {@link Micros#NEVER}.
+     */
     static long parseTime(String text) {
         if (text.equals(END)) {
             return Micros.NEVER;

@@ -221,8 +221,8 @@ public final class RunCommand implements Callable<Integer> {
     }
 
     /**
-     * Schedules one run per seed. A single run, or runs that share an output file, execute on the calling thread when
-     * awaited and print as they go.
+     * Schedules one run per seed. Runs that need no buffering (one job, or one seed with full output) or that share an
+     * output file execute on the calling thread when awaited and print as they go.
      */
     private List<Callable<RunExecutor.CompletedRun>> scheduleRuns(
             Scenario scenario,

@@ -129,8 +129,8 @@ public final class ShrinkCommand implements Callable<Integer> {
     }
 
     /**
-     * Returns the index of the first test that returns true. Tests run in parallel batches, and the result does not
-     * depend on the batch size.
+     * Returns the index of the first trial that reproduces the failure. Trials run in parallel batches, and the result
+     * does not depend on the batch size.
      */
     private OptionalInt findFirstPassing(List<BooleanSupplier> tests, RunExecutor executor) {
         for (int from = 0; from < tests.size(); from += jobs) {

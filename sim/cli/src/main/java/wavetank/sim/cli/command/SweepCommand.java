@@ -145,7 +145,10 @@ public final class SweepCommand implements Callable<Integer> {
         }
     }
 
-    /** Handles a completed run. Must be called in run order. */
+    /**
+     * Stops the sweep if stdout is its only output and has been closed, or updates the {@code latest} link for a run
+     * that did not pass. Must be called in run order.
+     */
     private void onRunCompleted(Scenario scenario, RunResult result) {
         if (outDirectory.isEmpty()) {
             console.checkStdoutOpen();

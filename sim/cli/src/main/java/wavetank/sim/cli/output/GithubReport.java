@@ -116,7 +116,10 @@ public final class GithubReport {
         }
     }
 
-    /** Returns the problems by severity, interleaved across files so that one file cannot use up all annotations. */
+    /**
+     * Groups the findings by problem and orders them by severity, interleaved across files so that one file cannot use
+     * up all annotations.
+     */
     private List<Problem> problems() {
         List<Problem> problems = new ArrayList<>();
         scenarioFindings.forEach(finding -> problems.add(new Problem(finding, new ArrayList<>())));

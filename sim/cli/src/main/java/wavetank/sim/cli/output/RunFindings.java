@@ -44,7 +44,6 @@ final class RunFindings extends NoOpOutput {
     private final List<Finding> findings = new ArrayList<>();
     private @Nullable RunResult result;
 
-    /** Creates a collector. {@code reproduceCommand} is the command that reproduces the run. */
     RunFindings(Scenario scenario, RunRecord run, String reproduceCommand) {
         this.scenario = scenario;
         this.run = run;

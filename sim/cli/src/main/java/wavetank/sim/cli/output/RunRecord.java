@@ -28,7 +28,7 @@ import wavetank.sim.scenario.text.ShellWords;
  * @param file the scenario's file name
  * @param text the scenario's source text
  * @param checks whether invariants are checked
- * @param until the stop time in µs after t0, if any
+ * @param until the stop time in virtual µs from the start of the timeline, if any
  */
 public record RunRecord(String file, String text, long seed, CliStyle style, boolean checks, OptionalLong until) {
     private static final String TYPE = "run";

@@ -13,7 +13,7 @@ public final class ScenarioTally {
     private int failed;
     private int inconclusive;
 
-    /** Counts a scenario and returns its result line. {@code last} is the result of its last seed. */
+    /** Counts a scenario and returns its result line. {@code lastResult} is the result of its last seed. */
     public String add(Scenario scenario, SeedTally seeds, RunResult last) {
         String verdict =
                 switch (seeds.status()) {

@@ -76,7 +76,10 @@ public record CliConsole(
         return terminal.contains("e") && !getenv("CI").equals("true");
     }
 
-    /** Returns the terminal width, falling back to {@code COLUMNS}, or 0 if stdout is not a terminal. */
+    /**
+     * Returns the terminal width in columns, falling back to {@code COLUMNS}. Returns 0 if the width is unknown or
+     * stdout is not a terminal.
+     */
     public int width() {
         if (!terminal.contains("o")) {
             return 0;

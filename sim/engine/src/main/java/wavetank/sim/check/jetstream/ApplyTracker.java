@@ -27,7 +27,10 @@ final class ApplyTracker {
         next = 0;
     }
 
-    /** Ends the apply and returns its state machine, or null if none was in progress on the given server. */
+    /**
+     * Marks the current batch as applied and returns its state machine, or null if the given server was not applying a
+     * batch.
+     */
     @Nullable
     StateMachine end(int serverIndex) {
         StateMachine replica = serverIndex == server ? stateMachine : null;

@@ -30,7 +30,10 @@ final class ConsumerHistory {
     /** Whether the consumer has run unreplicated, in which case its acknowledgments bypass the log. */
     private boolean unreplicated;
 
-    /** The last term in which a leader was checked. The next two fields hold the ack floors of that check. */
+    /**
+     * The highest term in which the leader's ack floors were checked. The next two fields hold those floors, as a
+     * stream sequence and as a consumer sequence.
+     */
     long term = -1;
 
     long floorStream;
@@ -107,7 +110,7 @@ final class ConsumerHistory {
         return !partial && !groupName.isEmpty();
     }
 
-    /** Returns whether all acknowledgments are known as well. */
+    /** Returns whether all deliveries and all acknowledgments are known. */
     boolean hasAllAcks() {
         return isComplete() && !unreplicated;
     }

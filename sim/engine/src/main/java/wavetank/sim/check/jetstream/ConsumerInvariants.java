@@ -275,7 +275,10 @@ final class ConsumerInvariants implements ClusterObserver {
         }
     }
 
-    /** Returns whether the replica has unapplied entries. After a purge, the leader's state already reflects them. */
+    /**
+     * Returns whether the replica has unapplied entries. Such a replica cannot be compared with others: after a purge,
+     * a leader changes its state before it applies the corresponding entries.
+     */
     private static boolean isBusy(ConsumerNode node) {
         RaftMember member = node.memberOrNull();
         return member != null && member.view().lastIndex() > member.view().applied();
@@ -299,7 +302,7 @@ final class ConsumerInvariants implements ClusterObserver {
                 + state.pending().keySet();
     }
 
-    /** Checks C3. */
+    /** Checks that the consumer skipped no matching message (C3). */
     private void checkAtLeastOnce(
             StreamAssignment stream,
             ConsumerAssignment consumer,
@@ -325,7 +328,7 @@ final class ConsumerInvariants implements ClusterObserver {
         }
     }
 
-    /** Checks C4. */
+    /** Checks that the replica's pending messages match the observed deliveries and acknowledgments (C4). */
     private void checkAckAccounting(
             StreamAssignment stream,
             ConsumerAssignment consumer,

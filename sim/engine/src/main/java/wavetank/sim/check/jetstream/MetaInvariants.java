@@ -41,7 +41,10 @@ final class MetaInvariants implements ClusterObserver {
     /** Number of states retained for comparison with other servers. */
     private static final int MAX_RETAINED_STATES = 64;
 
-    /** With twice this many streams, states are compared at every second index only, and so on. */
+    /**
+     * States are compared at every Nth index, where N is the number of streams divided by this constant, rounded down
+     * to a power of two.
+     */
     private static final int STREAMS_PER_COMPARISON_STEP = 16;
 
     /**
@@ -225,8 +228,8 @@ final class MetaInvariants implements ClusterObserver {
     }
 
     /**
-     * Returns whether to compare states at this index. Large states are sampled, since a difference persists. The step
-     * is a power of two so that all servers sample the same indexes.
+     * Returns whether to compare states at this index. Sampling large states is sufficient, because a difference
+     * persists. The interval is a power of two so that all servers sample the same indexes.
      */
     private static boolean isDue(long index, MetaState state) {
         return index % Integer.highestOneBit(Math.max(1, state.size() / STREAMS_PER_COMPARISON_STEP)) == 0;

@@ -35,8 +35,8 @@ final class PlacementChecker {
     }
 
     /**
-     * Describes the constraint violated by the peers that {@code next} adds to {@code before}, or returns an empty
-     * string.
+     * Describes the constraint violated by the peers that the new assignment adds, or returns an empty string.
+     * {@code before} is null for a new stream.
      */
     String validate(@Nullable StreamAssignment before, StreamAssignment next) {
         List<Integer> peers = next.group().peers();

@@ -31,7 +31,7 @@ final class ReadInvariants implements ClusterObserver {
     private static final String DIRECT = "$JS.API.DIRECT.GET.";
     private static final String ALL_SUBJECTS = ">";
 
-    /** Read targets other than a specific sequence. */
+    /** Values of a read's target that are not sequences: the stream's newest message, and any other query. */
     private static final long NEWEST = 0;
 
     private static final long OTHER = -1;
@@ -56,10 +56,10 @@ final class ReadInvariants implements ClusterObserver {
     private final StreamInvariants streams;
     private final AssetViolationReporter reporter;
 
-    /** Keyed by client and request. */
+    /** Reads awaiting a response, keyed by client and request. */
     private final Long2ObjectOpenHashMap<PendingRead> pendingReads = new Long2ObjectOpenHashMap<>();
 
-    /** Keyed by client, server and group; never iterated. */
+    /** The last follower reads, keyed by client, server and group; never iterated. */
     private final Map<String, LastRead> lastReads = new HashMap<>();
 
     ReadInvariants(ReplicaLocator replicas, StreamInvariants streams, AssetViolationReporter reporter) {

@@ -167,8 +167,8 @@ final class StreamHistory {
     }
 
     /**
-     * Returns a sequence in ({@code after}, {@code last}] that clients have seen and that cannot have been removed, or
-     * 0.
+     * Returns a sequence greater than {@code after} and at most {@code last} that clients have seen and that cannot
+     * have been removed, or 0 if there is none.
      */
     long firstRetained(long after, long last) {
         long first = Math.max(after + 1, removedBelow);

@@ -67,7 +67,7 @@ final class StreamInvariants implements ClusterObserver {
     /** Histories by Raft group name; never iterated. */
     private final Map<String, StreamHistory> byGroup = new HashMap<>();
 
-    /** Keyed by client and request. */
+    /** Publishes awaiting a response, keyed by client and request. */
     private final Long2ObjectOpenHashMap<PendingPublish> pendingPublishes = new Long2ObjectOpenHashMap<>();
 
     /** The real-time order of each client's publishes, by client and group. */
@@ -128,7 +128,7 @@ final class StreamInvariants implements ClusterObserver {
         StreamAssignment assigned = replicas.assignments().stream(account, stream);
         StreamHistory history = histories.get(account + " > " + stream);
         if (history != null && assigned != null && !assigned.group().isReplicated()) {
-            history.recordUnloggedRemoval(); // its server may be paused and process the request later
+            history.recordUnloggedRemoval(); // The stream's server may be paused, and may process the request later.
         }
     }
 
@@ -366,7 +366,7 @@ final class StreamInvariants implements ClusterObserver {
             this.history = history(current.get(0).server(), current.get(0).node());
         }
 
-        /** Checks D2. */
+        /** Checks that no acknowledged message is lost (D2). */
         void checkDurability() {
             long maxMissing = 0;
             List<Integer> servers = new ArrayList<>();
@@ -389,7 +389,7 @@ final class StreamInvariants implements ClusterObserver {
             }
         }
 
-        /** Checks D5. */
+        /** Checks that the replicas store the same messages (D5). */
         void checkReplicaEquality() {
             ReplicaLocator.StreamReplica first = current.get(0);
             for (ReplicaLocator.StreamReplica other : current) {
@@ -427,7 +427,7 @@ final class StreamInvariants implements ClusterObserver {
             return "";
         }
 
-        /** Checks D4. */
+        /** Checks that no deleted message has reappeared (D4). */
         void checkRemovals() {
             for (ReplicaLocator.StreamReplica replica : current) {
                 StreamStore store = replica.node().store();
@@ -446,7 +446,7 @@ final class StreamInvariants implements ClusterObserver {
             }
         }
 
-        /** Checks H3. */
+        /** Checks that no message id is stored twice within the duplicate window (H3). */
         void checkDuplicates() {
             Map<String, StoredMessage> latest = new HashMap<>();
             long window = stream.config().duplicateWindowNanos() / Micros.NANOS_PER_MICRO;
@@ -468,7 +468,9 @@ final class StreamInvariants implements ClusterObserver {
             }
         }
 
-        /** Returns whether the stream's leader published the message for a client's schedule. */
+        /**
+         * Returns whether the stream's leader, not a client, published the message because a message schedule fired.
+         */
         private boolean isScheduled(StoredMessage message) {
             return !message.headers().get("Nats-Scheduler").isEmpty();
         }

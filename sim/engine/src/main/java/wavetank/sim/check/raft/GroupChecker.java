@@ -29,8 +29,8 @@ final class GroupChecker {
     private final LogInvariants log;
 
     /**
-     * For each server that lost log entries or was reset, its highest term before the loss. Together with the last
-     * index, this bounds what it may have acknowledged.
+     * The highest term and last log index of each server before it lost log entries or was reset. They bound the
+     * entries that it may have acknowledged.
      */
     private final long[] termAtLoss;
 
@@ -204,7 +204,10 @@ final class GroupChecker {
         }
     }
 
-    /** Discards history that no log holds any more, except for the last such entry, which leader completeness needs. */
+    /**
+     * Discards the history of the entries that every log has compacted. The newest of them is kept for the leader
+     * completeness check.
+     */
     private void prune() {
         long lowestIndex = Long.MAX_VALUE;
         for (MemberObservation observed : observations) {

@@ -68,7 +68,10 @@ final class LogInvariants {
 
     // ---- leader completeness
 
-    /** Returns whether the leader has all committed entries. By log matching, it is enough to check the last one. */
+    /**
+     * Returns whether the leader has all entries committed in earlier terms. By log matching, it is enough to check the
+     * last one.
+     */
     boolean isComplete(RaftView leader) {
         return hasCommitted(leader, lastRequiredIndex(leader));
     }

@@ -34,7 +34,8 @@ final class MembershipChangeTracker {
                 changes.add(index);
             }
             if (view.entriesAt(index).addsPeers()) {
-                // the meta group assigns whole peer sets, so a single add is a rejoin
+                // The meta group assigns whole peer sets, so an entry that adds a single peer means that a replaced
+                // peer has rejoined.
                 waivers.grant(Waiver.REPLACED_PEER_REJOINED);
             }
         }

@@ -41,8 +41,8 @@ public final class RaftChecker implements ClusterObserver {
     }
 
     /**
-     * Returns whether checks are sampled. Skipping heartbeats would shift the samples; it is harmless if every event is
-     * checked.
+     * Returns true only if checks are sampled. Skipping heartbeats would then change which events are sampled, whereas
+     * it is harmless if every event is checked.
      */
     @Override
     public boolean observesHeartbeats() {

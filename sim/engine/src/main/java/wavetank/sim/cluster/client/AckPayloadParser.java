@@ -10,7 +10,7 @@ import wavetank.sim.json.RequestReader;
 
 /** Parser for the payloads that clients send to ack subjects (NATS {@code processAck}). */
 final class AckPayloadParser {
-    /** A {@code +NXT} ack carries the same body as a pull request on this subject. */
+    /** The subject prefix of pull requests. The body of a {@code +NXT} ack is parsed as such a request. */
     private static final String NEXT_SUBJECT = "$JS.API.CONSUMER.MSG.NEXT.";
 
     private static final String NEXT_PREFIX = "+NXT";

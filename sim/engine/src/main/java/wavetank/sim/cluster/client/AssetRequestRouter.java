@@ -12,8 +12,8 @@ import wavetank.sim.cluster.host.Host;
 import wavetank.sim.cluster.transport.ServerTransport;
 
 /**
- * Routes the subjects that a single asset serves rather than every server: those of a consumer leader, direct gets and
- * snapshot transfers.
+ * Routes the requests that a particular stream or consumer serves, rather than every server: pulls, acks, flow control
+ * responses, consumer resets, direct gets and snapshot transfers.
  */
 final class AssetRequestRouter {
     private static final String NEXT = "$JS.API.CONSUMER.MSG.NEXT.";

@@ -6,8 +6,8 @@ import wavetank.core.api.common.Headers;
 import wavetank.core.api.common.Payload;
 
 /**
- * Publishes a fixed number of messages with a bounded window of outstanding requests. Every response counts, including
- * errors.
+ * Publishes a fixed number of messages with a bounded window of outstanding requests. Any response, including an error,
+ * completes a request.
  */
 public final class BulkPublisher implements ResponseListener {
     private final SimClient client;

@@ -12,7 +12,7 @@ final class ClientChannel {
 
     private final RandomSource random;
 
-    /** Input to the random draws of this channel. */
+    /** Identifies this channel in random draws, so that channels lose messages independently. */
     private final long number;
 
     private long sent;

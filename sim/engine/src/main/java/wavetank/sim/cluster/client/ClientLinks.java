@@ -21,7 +21,7 @@ public final class ClientLinks {
     private final EventLoop loop;
     private Impairment impairment = Impairment.NONE;
 
-    /** Indexed by server. */
+    /** The links to and from each server, by server index. */
     private final List<Direction> inbound = new ArrayList<>();
 
     private final List<Direction> outbound = new ArrayList<>();

@@ -15,7 +15,7 @@ public interface ClientObserver {
     default void onClientSend(long now, String user, String subject) {}
 
     /**
-     * Called when a client sends a message.
+     * Called after {@link #onClientSend} with the full message.
      *
      * @param request the request number on the connection; 0 if no response is expected
      */

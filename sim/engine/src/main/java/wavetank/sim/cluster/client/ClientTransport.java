@@ -83,7 +83,9 @@ public final class ClientTransport {
 
     // ---- to the server
 
-    /** Sends a simulated client's message to its server. A restart of the server in the meantime loses it. */
+    /**
+     * Sends a simulated client's message to its server. The message is lost if the server restarts before it arrives.
+     */
     void sendToServer(ClientMessage message) {
         observeSend(message);
         SimClient client = message.sender();

@@ -33,7 +33,7 @@ final class MessageTrace implements PublishTrace {
     private final List<MessageTraceEvent.Step> steps = new ArrayList<>();
     private int hops;
 
-    /** Steps that must complete before the event is published: routing, and optionally a stream. */
+    /** Stages that must complete before the event is published: routing, and optionally a stream. */
     private int pendingSteps = 1;
 
     private MessageTrace(

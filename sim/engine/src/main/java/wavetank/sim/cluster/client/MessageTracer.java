@@ -172,8 +172,9 @@ final class MessageTracer {
     // ---- services
 
     /**
-     * Routes to a service and returns whether one has interest. System account services do not get trace-only messages.
-     * Consumers and streams still respond to them, and do not appear in the trace.
+     * Routes to a service and returns whether one has interest. Services imported from the system account do not
+     * receive trace-only messages. Pulls, acks and direct gets are served even if they are trace-only, and their
+     * handlers do not appear in the trace.
      */
     private boolean routeToService(MessageTrace trace, SimClient client) {
         TracedMessage traced = trace.message();

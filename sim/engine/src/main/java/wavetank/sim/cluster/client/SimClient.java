@@ -189,7 +189,7 @@ public final class SimClient {
                 subscriptions());
     }
 
-    /** Sets the action to run when the server closes the connection or ends. */
+    /** Sets the action to run when the server closes the connection or its process ends. */
     public void onDisconnect(Consumer<SimClient> action) {
         onDisconnect = action;
     }

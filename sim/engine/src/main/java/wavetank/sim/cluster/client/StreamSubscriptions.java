@@ -17,7 +17,7 @@ final class StreamSubscriptions {
 
     private final SortedMap<String, SubjectTree<LeaderInterest>> accounts = new TreeMap<>();
 
-    /** Number of streams behind each entry. Two can overlap briefly while one replaces the other. */
+    /** Number of streams that hold each subscription. It can briefly be two while one stream replaces another. */
     private final Map<LeaderInterest, Integer> counts = new LinkedHashMap<>();
 
     void subscribe(int server, String account, String subject) {

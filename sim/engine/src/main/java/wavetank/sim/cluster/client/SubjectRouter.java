@@ -250,7 +250,7 @@ public final class SubjectRouter {
                         && failed.error().equals(ApiErrors.NO_MESSAGE_FOUND);
     }
 
-    /** Encodes a response. A success without a type has an empty body. */
+    /** Encodes a response. A success response whose {@code type} field is empty is sent with an empty body. */
     private static Payload encode(ApiResponse response) {
         boolean isEmpty = response instanceof ApiResponse.Success success
                 && success.type().isEmpty();

@@ -24,7 +24,7 @@ record TracedMessage(String account, RoutedMessage message, Headers headers, Inb
     /** Set by servers before 2.11. A message with this header is not traced. */
     private static final String ORIGIN_ACCOUNT = "Nats-Trace-Origin-Account";
 
-    /** Replaces the destination to turn tracing off. It is not a valid subject. */
+    /** The value that replaces the trace destination to turn tracing off. It is not a valid subject. */
     private static final String DISABLED = "trace disabled";
 
     static boolean isTraceRequested(Headers headers) {

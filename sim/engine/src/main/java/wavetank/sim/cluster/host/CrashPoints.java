@@ -107,7 +107,8 @@ public final class CrashPoints {
     }
 
     /**
-     * Also suppresses the messages sent during the apply, such as a PubAck, if the server will crash right after it.
+     * Passes {@link Point#BEFORE_COMMIT_APPLIED}. If the server will crash right after the apply, this also suppresses
+     * the messages sent during it, such as a PubAck.
      */
     public void beforeApply(Host server) {
         if (!armedPoints.isEmpty()) {

@@ -66,7 +66,7 @@ final class SchedulePatternTest {
         assertThat(SchedulePattern.next(pattern, "", NOW, CRON)).isEmpty();
     }
 
-    /** Includes the end of daylight saving time. An interval cannot have a time zone. */
+    /** The cases include the end of daylight saving time, and an interval, for which a time zone is invalid. */
     @ParameterizedTest
     @CsvSource({
         "@daily, Europe/Berlin, 2026-01-01T12:00:00Z, 2026-01-01T23:00:00Z",
