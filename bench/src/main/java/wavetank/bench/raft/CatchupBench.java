@@ -32,7 +32,7 @@ public class CatchupBench extends BenchmarkDefaults {
     @Setup
     public void setUp() {
         simulation = new RaftSimulation(
-                RaftSimulation.Spec.of(RaftSimulations.SEED, peers).withSnapshotEvery(Integer.MAX_VALUE));
+                RaftSimulation.Spec.of(RaftSimulations.SEED, peers).withSnapshotInterval(Integer.MAX_VALUE));
         group = simulation.addGroup(RaftSimulations.firstServers(peers));
         RaftSimulations.awaitLeaders(simulation);
         RaftSimulations.replicate(simulation, group, batches(), entries);

@@ -34,7 +34,7 @@ public class ElectionBench extends BenchmarkDefaults {
         disconnectSimulation = new RaftSimulation(spec);
         disconnectGroup = disconnectSimulation.addGroup(RaftSimulations.firstServers(peers));
         RaftSimulations.awaitLeaders(disconnectSimulation);
-        killSimulation = new RaftSimulation(spec.withSnapshotEvery(SNAPSHOT_EVERY_KILLED));
+        killSimulation = new RaftSimulation(spec.withSnapshotInterval(SNAPSHOT_EVERY_KILLED));
         killGroup = killSimulation.addGroup(RaftSimulations.firstServers(peers));
         RaftSimulations.awaitLeaders(killSimulation);
     }

@@ -86,7 +86,7 @@ public final class HeapFootprint {
     /** Returns the bytes retained per proposed operation, excluding the operation itself, which is shared. */
     private static double perEntry(int peers, int inFlight, int batch) throws JMException {
         RaftSimulation simulation = new RaftSimulation(
-                RaftSimulation.Spec.of(RaftSimulations.SEED, peers).withSnapshotEvery(Integer.MAX_VALUE));
+                RaftSimulation.Spec.of(RaftSimulations.SEED, peers).withSnapshotInterval(Integer.MAX_VALUE));
         RaftSimulationGroup group = simulation.addGroup(RaftSimulations.firstServers(peers));
         RaftSimulations.awaitLeaders(simulation);
         Operation payload = () -> 0;

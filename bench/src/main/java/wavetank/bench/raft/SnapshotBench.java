@@ -39,7 +39,7 @@ public class SnapshotBench extends BenchmarkDefaults {
     @Setup
     public void setUp() {
         simulation = new RaftSimulation(
-                RaftSimulation.Spec.of(RaftSimulations.SEED, PEERS).withSnapshotEvery(Integer.MAX_VALUE));
+                RaftSimulation.Spec.of(RaftSimulations.SEED, PEERS).withSnapshotInterval(Integer.MAX_VALUE));
         group = simulation.addGroup(RaftSimulations.firstServers(PEERS));
         RaftSimulations.awaitLeaders(simulation);
     }

@@ -261,7 +261,7 @@ public final class ConsumerNode implements StateMachine, PendingMessages.ChangeL
     public long numPending() {
         ConsumerLeader leader = leaderState;
         return leader == null
-                ? store.pending(state.deliveredStream() + 1, filters)
+                ? store.countFrom(state.deliveredStream() + 1, filters)
                 : leader.pendingMessages().checkedNumPending();
     }
 

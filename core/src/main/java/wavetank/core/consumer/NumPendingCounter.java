@@ -63,7 +63,7 @@ final class NumPendingCounter {
                 ? MessageSearch.lastSeqPerSubject(store, filters, countedTo).stream()
                         .filter(seq -> seq >= nextSeq)
                         .count()
-                : store.pending(nextSeq, filters);
+                : store.countFrom(nextSeq, filters);
     }
 
     long get(long nextSeq) {

@@ -114,7 +114,7 @@ public final class DirectGetHandler {
     private void sendBatch(ApiRequest.MessageGet get) {
         List<String> filters = get.nextBySubject().isEmpty() ? List.of() : List.of(get.nextBySubject());
         long seq = search.startSeq(get);
-        long pending = store.pending(seq, filters);
+        long pending = store.countFrom(seq, filters);
         long last = 0;
         int bytes = 0;
         for (int i = 0; i < get.multi().batch() && (i == 0 || bytes < maxBytes(get)); i++) {

@@ -27,8 +27,8 @@ public final class StreamCatchupSender {
     /** The state of the catch-up of one peer. */
     private static final class Session {
         final long id;
-        final long last;
-        long next;
+        final long lastSeq;
+        long nextSeq;
         long outstandingBytes;
         long outstandingMessages;
         long acknowledged;
@@ -38,11 +38,11 @@ public final class StreamCatchupSender {
         /** Set after the activity timeout. Sending stops, but the peer is still reported as lagging. */
         boolean stalled;
 
-        Session(long id, long first, long last, long now) {
+        Session(long id, long firstSeq, long lastSeq, long now) {
             this.id = id;
-            this.next = first;
-            this.acknowledged = first - 1;
-            this.last = last;
+            this.nextSeq = firstSeq;
+            this.acknowledged = firstSeq - 1;
+            this.lastSeq = lastSeq;
             this.lastActivityAt = now;
         }
     }
@@ -115,7 +115,7 @@ public final class StreamCatchupSender {
      */
     public long lag(int peer) {
         Session session = sessions.get(peer);
-        return session == null ? 0 : Math.max(1, session.last - session.acknowledged);
+        return session == null ? 0 : Math.max(1, session.lastSeq - session.acknowledged);
     }
 
     private void send(int peer, Session session) {
@@ -124,7 +124,7 @@ public final class StreamCatchupSender {
                 && session.outstandingMessages < MAX_OUTSTANDING_MESSAGES) {
             StreamSync.@Nullable Batch batch = nextBatch(session);
             if (batch == null) {
-                channel.send(peer, new StreamSync.End(session.id, session.last));
+                channel.send(peer, new StreamSync.End(session.id, session.lastSeq));
                 session.ended = true;
                 if (session.outstandingMessages == 0) {
                     sessions.remove(peer);
@@ -140,10 +140,10 @@ public final class StreamCatchupSender {
     private StreamSync.@Nullable Batch nextBatch(Session session) {
         List<StoredMessage> messages = new ArrayList<>();
         int size = 0;
-        while (session.next <= session.last && size < BATCH_BYTES && messages.size() < BATCH_MESSAGES) {
-            StoredMessage message = store.next(session.next, List.of());
-            if (message == null || message.seq() > session.last) {
-                session.next = session.last + 1;
+        while (session.nextSeq <= session.lastSeq && size < BATCH_BYTES && messages.size() < BATCH_MESSAGES) {
+            StoredMessage message = store.next(session.nextSeq, List.of());
+            if (message == null || message.seq() > session.lastSeq) {
+                session.nextSeq = session.lastSeq + 1;
                 break;
             }
             messages.add(message);
@@ -151,7 +151,7 @@ public final class StreamCatchupSender {
                     + message.subject().length()
                     + message.headers().size()
                     + message.payload().size();
-            session.next = message.seq() + 1;
+            session.nextSeq = message.seq() + 1;
         }
         return messages.isEmpty() ? null : new StreamSync.Batch(session.id, List.copyOf(messages), size);
     }

@@ -29,17 +29,21 @@ public final class MessageSearch {
      * Returns the last sequence at or below {@code upTo} of each subject that matches the filters, in ascending order.
      */
     public static List<Long> lastSeqPerSubject(StreamStore store, List<String> filters, long upTo) {
-        List<Long> last = new ArrayList<>();
-        ObjectOpenHashSet<String> found = new ObjectOpenHashSet<>();
+        List<Long> lastSeqs = new ArrayList<>();
+        ObjectOpenHashSet<String> seenSubjects = new ObjectOpenHashSet<>();
         long first = Math.max(1, store.firstSeq());
-        for (long seq = Math.min(upTo, store.lastSeq()); seq >= first && found.size() < store.subjectCount(); seq--) {
+        for (long seq = Math.min(upTo, store.lastSeq());
+                seq >= first && seenSubjects.size() < store.subjectCount();
+                seq--) {
             StoredMessage message = store.get(seq);
-            if (message != null && found.add(message.subject()) && Subjects.matchesAny(filters, message.subject())) {
-                last.add(seq);
+            if (message != null
+                    && seenSubjects.add(message.subject())
+                    && Subjects.matchesAny(filters, message.subject())) {
+                lastSeqs.add(seq);
             }
         }
-        Collections.reverse(last);
-        return last;
+        Collections.reverse(lastSeqs);
+        return lastSeqs;
     }
 
     /**
@@ -83,17 +87,17 @@ public final class MessageSearch {
     }
 
     /** Returns the sequence at which the search for a get request starts. */
-    public long startSeq(ApiRequest.MessageGet get) {
-        Instant since = get.startTime();
-        return since == null ? get.seq() : firstSeqSince(since);
+    public long startSeq(ApiRequest.MessageGet request) {
+        Instant since = request.startTime();
+        return since == null ? request.seq() : firstSeqSince(since);
     }
 
     /** Returns the requested message, or null if there is none. */
-    public @Nullable StoredMessage find(ApiRequest.MessageGet get) {
-        if (!get.lastBySubject().isEmpty()) {
-            return store.get(lastSeq(List.of(get.lastBySubject())));
+    public @Nullable StoredMessage find(ApiRequest.MessageGet request) {
+        if (!request.lastBySubject().isEmpty()) {
+            return store.get(lastSeq(List.of(request.lastBySubject())));
         }
-        long seq = startSeq(get);
-        return get.nextBySubject().isEmpty() ? store.get(seq) : store.next(seq, List.of(get.nextBySubject()));
+        long seq = startSeq(request);
+        return request.nextBySubject().isEmpty() ? store.get(seq) : store.next(seq, List.of(request.nextBySubject()));
     }
 }

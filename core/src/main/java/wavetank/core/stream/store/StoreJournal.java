@@ -38,7 +38,7 @@ final class StoreJournal {
         private long appendedFrom;
 
         /** The message removed after each append; empty for a run of appends only. */
-        private List<StoredMessage> replaced = List.of();
+        private List<StoredMessage> evicted = List.of();
 
         Change(long firstSeq, long lastSeq, long lastTime, @Nullable StoredMessage removed) {
             this.firstSeq = firstSeq;
@@ -49,43 +49,43 @@ final class StoreJournal {
 
         /** Returns the number of individual changes. */
         long size() {
-            return Math.max(1, appended + replaced.size());
+            return Math.max(1, appended + evicted.size());
         }
 
         /** Returns the message removed by the last change, or null. */
         @Nullable
         StoredMessage lastRemoved() {
-            return replaced.isEmpty() || endsWithAppended() ? removed : replaced.get(replaced.size() - 1);
+            return evicted.isEmpty() || endsWithAppend() ? removed : evicted.get(evicted.size() - 1);
         }
 
         /** Returns whether the last change is an append. */
-        boolean endsWithAppended() {
-            return appended > replaced.size();
+        boolean endsWithAppend() {
+            return appended > evicted.size();
         }
 
         /** Returns whether appending this sequence continues the run. */
         private boolean canAppend(long seq) {
-            boolean fits = replaced.isEmpty() || !endsWithAppended();
-            return fits && appended > 0 && appendedFrom + appended == seq;
+            boolean isAppendNext = evicted.isEmpty() || !endsWithAppend();
+            return isAppendNext && appended > 0 && appendedFrom + appended == seq;
         }
 
         /** Returns whether removing this sequence continues the run. */
         private boolean canRemove(long seq) {
-            return replaced.size() + 1 == appended && appendedFrom + appended - 1 != seq;
+            return evicted.size() + 1 == appended && appendedFrom + appended - 1 != seq;
         }
 
-        private void replace(StoredMessage message) {
-            if (replaced.isEmpty()) {
-                replaced = new ArrayList<>(1);
+        private void addEviction(StoredMessage message) {
+            if (evicted.isEmpty()) {
+                evicted = new ArrayList<>(1);
             }
-            replaced.add(message);
+            evicted.add(message);
         }
 
         private void dropLast() {
-            if (endsWithAppended()) {
+            if (endsWithAppend()) {
                 appended--;
             } else {
-                replaced.remove(replaced.size() - 1);
+                evicted.remove(evicted.size() - 1);
             }
         }
     }
@@ -106,8 +106,8 @@ final class StoreJournal {
      */
     private long totalChanges;
 
-    private long durable;
-    private long written;
+    private long durableChanges;
+    private long writtenChanges;
 
     /** Time at which the oldest buffered change was made, or −1 if the buffer is empty. */
     private long bufferedSince = -1;
@@ -143,7 +143,7 @@ final class StoreJournal {
         }
         Change last = changes.peekLast();
         if (last != null && last.canRemove(message.seq())) {
-            last.replace(message);
+            last.addEviction(message);
         } else {
             changes.add(new Change(store.firstSeq(), store.lastSeq(), store.lastTimeMicros(), message));
         }
@@ -158,17 +158,17 @@ final class StoreJournal {
 
     /** Accounts for a change and returns whether it needs an undo record. It needs none if every write is synced. */
     private boolean beginChange(boolean buffered, int bytes) {
-        boolean synced = syncs.syncsEveryWrite();
-        if (synced && totalChanges == durable && !syncs.losesNextSync()) {
+        boolean syncsEveryWrite = syncs.syncsEveryWrite();
+        if (syncsEveryWrite && totalChanges == durableChanges && !syncs.losesNextSync()) {
             return false;
         }
         advanceToNow();
-        if (synced && !syncs.losesNextSync()) {
+        if (syncsEveryWrite && !syncs.losesNextSync()) {
             markAllDurable(); // This sync also persists the writes of any earlier lost sync.
             return false;
         }
         totalChanges++;
-        if (!buffered || synced) {
+        if (!buffered || syncsEveryWrite) {
             flush();
             return true;
         }
@@ -188,16 +188,16 @@ final class StoreJournal {
         if (bufferedSince >= 0 && now >= bufferedSince + FLUSH_MICROS) {
             flush();
         }
-        if (syncs.poll(now, totalChanges > durable)) {
+        if (syncs.poll(now, totalChanges > durableChanges)) {
             flush();
-            durable = totalChanges;
+            durableChanges = totalChanges;
             changes.clear();
         }
     }
 
     /** Writes the buffer to the page cache without making it durable (NATS {@code flushAllPending}). */
     void flush() {
-        written = totalChanges;
+        writtenChanges = totalChanges;
         bufferedSince = -1;
         bufferedBytes = 0;
     }
@@ -228,7 +228,7 @@ final class StoreJournal {
     /** Returns the number of trailing changes that a process kill loses, namely those in the write buffer. */
     long changesLostOnKill() {
         advanceToNow();
-        return totalChanges - written;
+        return totalChanges - writtenChanges;
     }
 
     /**
@@ -237,10 +237,10 @@ final class StoreJournal {
      */
     long changesLostOnPowerFailure(UnsyncedWritePolicy policy, long randomBits) {
         advanceToNow();
-        long inPageCache = written - durable;
-        long kept = policy.survivingWrites(inPageCache, randomBits);
-        long readable = policy == UnsyncedWritePolicy.TORN ? Math.max(0, kept - 1) : kept;
-        return totalChanges - durable - readable;
+        long inPageCache = writtenChanges - durableChanges;
+        long survivingWrites = policy.survivingWrites(inPageCache, randomBits);
+        long readableWrites = policy == UnsyncedWritePolicy.TORN ? Math.max(0, survivingWrites - 1) : survivingWrites;
+        return totalChanges - durableChanges - readableWrites;
     }
 
     /** Returns the newest recorded change, or null. */
@@ -253,20 +253,20 @@ final class StoreJournal {
     void popUndone() {
         Change last = changes.getLast();
         totalChanges--;
-        written = Math.min(written, totalChanges);
+        writtenChanges = Math.min(writtenChanges, totalChanges);
         if (last.size() > 1) {
             last.dropLast();
         } else {
             changes.removeLast();
         }
-        if (totalChanges == written) {
+        if (totalChanges == writtenChanges) {
             flush();
         }
     }
 
     /** Marks all remaining changes as durable. */
     void markAllDurable() {
-        durable = totalChanges;
+        durableChanges = totalChanges;
         flush();
         changes.clear();
     }

@@ -83,14 +83,14 @@ public final class StreamStore {
 
     /** Applies a configuration update and enforces the new limits. */
     public void update(StreamConfig newConfig) {
-        long before = config.maxMsgsPerSubject();
-        long max = newConfig.maxMsgsPerSubject();
+        long oldMaxPerSubject = config.maxMsgsPerSubject();
+        long maxPerSubject = newConfig.maxMsgsPerSubject();
         config = newConfig;
         enforceLimits();
-        if (max > 0 && (before <= 0 || max < before)) {
+        if (maxPerSubject > 0 && (oldMaxPerSubject <= 0 || maxPerSubject < oldMaxPerSubject)) {
             for (long seq = firstSeq; messages > 0 && seq <= lastSeq; seq++) {
                 StoredMessage message = get(seq);
-                if (message != null && messageCount(message.subject()) > max) {
+                if (message != null && messageCount(message.subject()) > maxPerSubject) {
                     remove(seq);
                 }
             }
@@ -147,11 +147,11 @@ public final class StreamStore {
         enforceLimits();
     }
 
-    /** Loads the messages of a backup whose last sequence is {@code last}, stored at {@code timeMicros}. */
-    public void restore(List<StoredMessage> restored, long last, long timeMicros) {
+    /** Loads the messages of a backup whose last sequence is {@code backupLastSeq}, stored at {@code timeMicros}. */
+    public void restore(List<StoredMessage> restored, long backupLastSeq, long timeMicros) {
         restored.forEach(this::append);
-        if (last > lastSeq) {
-            skipTo(last);
+        if (backupLastSeq > lastSeq) {
+            skipTo(backupLastSeq);
             lastTimeMicros = timeMicros;
         }
         flush();
@@ -204,7 +204,7 @@ public final class StreamStore {
      * next sequence.
      */
     public long compact(long seq) {
-        long before = messages;
+        long messagesBefore = messages;
         while (firstSeq != 0 && firstSeq < seq && messages > 0) {
             remove(messageAt(firstSeq));
         }
@@ -215,7 +215,7 @@ public final class StreamStore {
             recordSequenceChange();
             firstSeq = Math.max(seq, lastSeq + 1);
         }
-        return before - messages;
+        return messagesBefore - messages;
     }
 
     /**
@@ -255,7 +255,7 @@ public final class StreamStore {
     }
 
     /** Returns the number of messages at or after {@code seq} that match any filter. */
-    public long pending(long seq, List<String> filters) {
+    public long countFrom(long seq, List<String> filters) {
         long from = Math.max(seq, firstSeq);
         if (messages == 0 || from > lastSeq) {
             return 0;
@@ -548,7 +548,7 @@ public final class StreamStore {
      */
     long dropCorruptRange(long from, long to) {
         boolean isTail = to == lastSeq;
-        long before = messages;
+        long messagesBefore = messages;
         for (long seq = to; seq >= from; seq--) {
             StoredMessage message = get(seq);
             if (message != null) {
@@ -561,7 +561,7 @@ public final class StreamStore {
         if (journal != null) {
             journal.markAllDurable();
         }
-        return before - messages;
+        return messagesBefore - messages;
     }
 
     private void undo(StoreJournal source, long changes) {
@@ -578,7 +578,7 @@ public final class StreamStore {
         if (removed != null) {
             undoRemove(removed);
             firstSeq = Math.min(firstSeq, removed.seq());
-        } else if (change.endsWithAppended()) {
+        } else if (change.endsWithAppend()) {
             undoAppend();
         }
         if (change.size() == 1) {
@@ -624,19 +624,19 @@ public final class StreamStore {
             base = seq;
         }
         if (seq - base >= ring.length) {
-            rebuild(base, seq);
+            growRing(base, seq);
         }
     }
 
     /** Extends the ring buffer downward to sequence {@code from}. */
     private void extendDownTo(long from) {
         if (Math.max(lastSeq, base) - from >= ring.length) {
-            rebuild(from, Math.max(lastSeq, base));
+            growRing(from, Math.max(lastSeq, base));
         }
         base = from;
     }
 
-    private void rebuild(long from, long to) {
+    private void growRing(long from, long to) {
         int capacity = ring.length;
         while (to - from >= capacity) {
             capacity <<= 1;

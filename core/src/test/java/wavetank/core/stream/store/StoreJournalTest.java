@@ -36,8 +36,9 @@ class StoreJournalTest {
     }
 
     private static void append(StreamStore store, String subject, int size) {
-        long last = store.lastSeq();
-        store.append(new StoredMessage(last + 1, subject, Headers.NONE, Payload.sized("m", size), last));
+        long lastSeqOnSubject = store.lastSeq();
+        store.append(new StoredMessage(
+                lastSeqOnSubject + 1, subject, Headers.NONE, Payload.sized("m", size), lastSeqOnSubject));
     }
 
     @Test
@@ -126,16 +127,16 @@ class StoreJournalTest {
             @ForAll @IntRange(max = 30) int maxMsgs) {
         now = 0;
         StreamStore store = store(3, maxMsgs);
-        applySteps(store, before);
+        applyOperations(store, before);
         StreamSnapshot synced = store.snapshot(0);
-        long last = store.lastSeqOf("orders.1");
+        long lastSeqOnSubject = store.lastSeqOf("orders.1");
         now += 5 * SECOND;
-        applySteps(store, after);
+        applyOperations(store, after);
         store.onProcessKilled();
         store.powerOff(UnsyncedWritePolicy.LOSE, 0);
         assertThat(store.snapshot(0)).isEqualTo(synced);
-        assertThat(store.lastSeqOf("orders.1")).isEqualTo(last);
-        applySteps(store, after);
+        assertThat(store.lastSeqOf("orders.1")).isEqualTo(lastSeqOnSubject);
+        applyOperations(store, after);
         assertThat(store.lastSeq()).isGreaterThanOrEqualTo(synced.lastSeq());
     }
 
@@ -146,28 +147,28 @@ class StoreJournalTest {
             @ForAll @IntRange(max = 30) int maxMsgs) {
         now = 0;
         StreamStore store = store(3, maxMsgs);
-        applySteps(store, before);
+        applyOperations(store, before);
         store.flush();
         StreamSnapshot written = store.snapshot(0);
         long time = store.lastTimeMicros();
-        long last = store.lastSeqOf("orders.1");
-        applySteps(store, after);
+        long lastSeqOnSubject = store.lastSeqOf("orders.1");
+        applyOperations(store, after);
         store.onProcessKilled();
         assertThat(store.snapshot(0)).isEqualTo(written);
         assertThat(store.lastTimeMicros()).isEqualTo(time);
-        assertThat(store.lastSeqOf("orders.1")).isEqualTo(last);
+        assertThat(store.lastSeqOf("orders.1")).isEqualTo(lastSeqOnSubject);
     }
 
-    private static void applySteps(StreamStore store, int[] steps) {
-        for (int step : steps) {
-            long seq = store.firstSeq() + Math.floorMod(step / 10, 20);
-            switch (Math.floorMod(step, 10)) {
+    private static void applyOperations(StreamStore store, int[] operationCodes) {
+        for (int code : operationCodes) {
+            long seq = store.firstSeq() + Math.floorMod(code / 10, 20);
+            switch (Math.floorMod(code, 10)) {
                 case 0 -> store.remove(seq);
                 case 1 -> store.compact(seq);
                 case 2 -> store.skipTo(store.lastSeq() + 2);
                 case 3 -> store.purge("orders.1", Long.MAX_VALUE, 1);
                 default -> {
-                    String subject = "orders." + Math.floorMod(step, 3);
+                    String subject = "orders." + Math.floorMod(code, 3);
                     append(store, subject, 50);
                 }
             }

@@ -33,7 +33,7 @@ import wavetank.sim.cli.support.CliConsole;
 /** The command-line interface, independent of the process so that tests can call it. */
 public final class WavetankCli {
     /** Commands that describe the other commands and therefore need all of them registered. */
-    private static final Set<String> NEED_ALL_COMMANDS = Set.of("completion", "help");
+    private static final Set<String> META_COMMANDS = Set.of("completion", "help");
 
     /** Commands that stop option parsing at the first unrecognized argument and pass the rest on. */
     private static final Set<String> PASS_THROUGH_COMMANDS = Set.of("nats", "explain", "ctl");
@@ -69,12 +69,12 @@ public final class WavetankCli {
             return new ErrorHandler(console, () -> false)
                     .execute(() -> new RunCommand(console).run(args.subList(1, args.size())));
         }
-        CommandLine commands = createCommandLine(console, requiredCommands(args));
-        WavetankCommand root = commands.getCommand();
+        CommandLine commandLine = createCommandLine(console, requiredCommands(args));
+        WavetankCommand root = commandLine.getCommand();
         ErrorHandler errorHandler = new ErrorHandler(console, root::isDebug);
-        commands.setParameterExceptionHandler(errorHandler);
-        commands.setExecutionExceptionHandler(errorHandler);
-        return errorHandler.execute(() -> commands.execute(args.toArray(new String[0])));
+        commandLine.setParameterExceptionHandler(errorHandler);
+        commandLine.setExecutionExceptionHandler(errorHandler);
+        return errorHandler.execute(() -> commandLine.execute(args.toArray(new String[0])));
     }
 
     /**
@@ -98,24 +98,23 @@ public final class WavetankCli {
      */
     private static Collection<String> requiredCommands(List<String> args) {
         Set<String> all = commandFactories().keySet();
-        boolean isSingleCommand =
-                !args.isEmpty() && all.contains(args.get(0)) && !NEED_ALL_COMMANDS.contains(args.get(0));
+        boolean isSingleCommand = !args.isEmpty() && all.contains(args.get(0)) && !META_COMMANDS.contains(args.get(0));
         return isSingleCommand ? args.subList(0, 1) : all;
     }
 
     private static CommandLine createCommandLine(CliConsole console, Collection<String> names) {
         Map<String, Function<CliConsole, Object>> factories = commandFactories();
-        CommandLine commands = new CommandLine(new WavetankCommand(console));
+        CommandLine commandLine = new CommandLine(new WavetankCommand(console));
         for (String name : names) {
             CommandLine command =
                     new CommandLine(Objects.requireNonNull(factories.get(name)).apply(console));
             boolean passesThrough = PASS_THROUGH_COMMANDS.contains(name);
             command.setStopAtPositional(passesThrough).setUnmatchedOptionsArePositionalParams(passesThrough);
-            commands.addSubcommand(name, command);
+            commandLine.addSubcommand(name, command);
         }
-        commands.setColorScheme(CommandLine.Help.defaultColorScheme(console.hasColor() ? Ansi.ON : Ansi.OFF));
-        commands.setOut(printer(console));
-        return commands;
+        commandLine.setColorScheme(CommandLine.Help.defaultColorScheme(console.hasColor() ? Ansi.ON : Ansi.OFF));
+        commandLine.setOut(printer(console));
+        return commandLine;
     }
 
     private static PrintWriter printer(CliConsole console) {

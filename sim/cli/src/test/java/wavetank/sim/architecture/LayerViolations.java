@@ -22,10 +22,10 @@ public final class LayerViolations {
     /** Depends on the command-line package. */
     static final class CliUser {
         int status(boolean ok) {
-            return ok ? ExitCodes.OK : exitOf(ExitCodes.class);
+            return ok ? ExitCodes.OK : nameLength(ExitCodes.class);
         }
 
-        private int exitOf(Class<ExitCodes> type) {
+        private int nameLength(Class<ExitCodes> type) {
             return type.getSimpleName().length();
         }
     }

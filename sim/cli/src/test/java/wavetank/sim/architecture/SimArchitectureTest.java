@@ -57,16 +57,16 @@ final class SimArchitectureTest {
         allow(layers, "sim.scenario", List.of("core.api", "core.kernel", "sim.check"));
         allow(layers, "sim.importer", List.of("core.api", "core.kernel", "sim.json", "sim.gocompat", "sim.scenario"));
         allow(layers, "sim.wire", List.of("core.api", "sim.json", "sim.gocompat"));
-        allow(layers, "sim.backup", with(core, "sim.json", "sim.gocompat", "sim.wire"));
+        allow(layers, "sim.backup", concat(core, "sim.json", "sim.gocompat", "sim.wire"));
         allow(
                 layers,
                 "sim.cluster",
-                with(core, "sim.loop", "sim.net", "sim.json", "sim.gocompat", "sim.wire", "sim.backup"));
-        allow(layers, "sim.check", with(core, "sim.json", "sim.gocompat", "sim.cluster"));
-        allow(layers, "sim.trace", with(core, "sim.cluster"));
-        allow(layers, "sim.conformance", with(core, "sim.loop", "sim.json", "sim.gocompat", "sim.cluster"));
-        allow(layers, "sim.explain", with(core, "sim.loop", "sim.natscli", "sim.scenario", "sim.cluster"));
-        List<String> run = with(
+                concat(core, "sim.loop", "sim.net", "sim.json", "sim.gocompat", "sim.wire", "sim.backup"));
+        allow(layers, "sim.check", concat(core, "sim.json", "sim.gocompat", "sim.cluster"));
+        allow(layers, "sim.trace", concat(core, "sim.cluster"));
+        allow(layers, "sim.conformance", concat(core, "sim.loop", "sim.json", "sim.gocompat", "sim.cluster"));
+        allow(layers, "sim.explain", concat(core, "sim.loop", "sim.natscli", "sim.scenario", "sim.cluster"));
+        List<String> runDependencies = concat(
                 core,
                 "sim.loop",
                 "sim.net",
@@ -79,16 +79,16 @@ final class SimArchitectureTest {
                 "sim.explain",
                 "sim.trace",
                 "sim.wire");
-        allow(layers, "sim.run", run);
-        allow(layers, "sim.shell", with(run, "sim.run"));
-        allow(layers, "sim.serve", with(run, "sim.run"));
-        allow(layers, "sim.shrink", with(run, "sim.run"));
-        allow(layers, "sim.export", with(run, "sim.run"));
+        allow(layers, "sim.run", runDependencies);
+        allow(layers, "sim.shell", concat(runDependencies, "sim.run"));
+        allow(layers, "sim.serve", concat(runDependencies, "sim.run"));
+        allow(layers, "sim.shrink", concat(runDependencies, "sim.run"));
+        allow(layers, "sim.export", concat(runDependencies, "sim.run"));
         allow(
                 layers,
                 "sim.cli",
-                with(
-                        run,
+                concat(
+                        runDependencies,
                         "sim.run",
                         "sim.shell",
                         "sim.serve",
@@ -99,14 +99,14 @@ final class SimArchitectureTest {
         return layers;
     }
 
-    private static List<String> with(List<String> base, String... more) {
+    private static List<String> concat(List<String> base, String... more) {
         return Stream.concat(base.stream(), Stream.of(more)).toList();
     }
 
-    private static void allow(SortedMap<String, List<String>> layers, String layer, List<String> others) {
+    private static void allow(SortedMap<String, List<String>> layers, String layer, List<String> allowedDependencies) {
         layers.put(
                 "wavetank." + layer,
-                others.stream().map(other -> "wavetank." + other).toList());
+                allowedDependencies.stream().map(other -> "wavetank." + other).toList());
     }
 
     static Stream<ArchRule> rulesForAll() {

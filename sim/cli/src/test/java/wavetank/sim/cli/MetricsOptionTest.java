@@ -19,7 +19,7 @@ import wavetank.sim.cli.support.ExitCodes;
 
 /** Tests of {@code run --metrics}, including conformance to the OpenMetrics grammar. */
 final class MetricsOptionTest {
-    private static final String LOAD =
+    private static final String LOAD_SCENARIO =
             """
             scenario: A server is killed under load
             servers: 3
@@ -32,7 +32,7 @@ final class MetricsOptionTest {
             settle: no
             """;
 
-    private static final Pattern META = Pattern.compile("# (TYPE|HELP) ([a-z_]+) (.+)");
+    private static final Pattern METADATA_LINE = Pattern.compile("# (TYPE|HELP) ([a-z_]+) (.+)");
     private static final String LABEL = "[a-z_]+=\"(?:[^\"\\\\\\n]|\\\\[\"\\\\n])*\"";
     private static final Pattern SAMPLE =
             Pattern.compile("([a-z_]+)(\\{" + LABEL + "(?:," + LABEL + ")*\\})? (\\d+) (\\d+\\.\\d{3})");
@@ -45,7 +45,8 @@ final class MetricsOptionTest {
 
     @BeforeEach
     void setUp() throws IOException {
-        scenario = Files.writeString(directory.resolve("load.yaml"), LOAD).toString();
+        scenario =
+                Files.writeString(directory.resolve("load.yaml"), LOAD_SCENARIO).toString();
     }
 
     private String metrics(String file) throws IOException {
@@ -70,12 +71,12 @@ final class MetricsOptionTest {
     void followsTheOpenMetricsGrammar() throws IOException {
         List<String> lines = metrics("scenarios/administration.yaml").lines().toList();
         Set<String> families = new HashSet<>();
-        SortedMap<String, Double> times = new TreeMap<>();
-        SortedMap<String, Long> counts = new TreeMap<>();
+        SortedMap<String, Double> lastTimeBySeries = new TreeMap<>();
+        SortedMap<String, Long> lastValueBySeries = new TreeMap<>();
         String family = "";
         String type = "";
         for (String line : lines.subList(0, lines.size() - 1)) {
-            Matcher meta = META.matcher(line);
+            Matcher meta = METADATA_LINE.matcher(line);
             if (meta.matches()) {
                 if (meta.group(1).equals("TYPE")) {
                     family = meta.group(2);
@@ -90,13 +91,13 @@ final class MetricsOptionTest {
             assertThat(sample.group(1)).isEqualTo(type.equals("counter") ? family + "_total" : family);
             String series = sample.group(1) + sample.group(2);
             double time = Double.parseDouble(sample.group(4));
-            assertThat(time).as(line).isGreaterThan(times.getOrDefault(series, 0.0));
-            times.put(series, time);
+            assertThat(time).as(line).isGreaterThan(lastTimeBySeries.getOrDefault(series, 0.0));
+            lastTimeBySeries.put(series, time);
             long value = Long.parseLong(sample.group(3));
             assertThat(value)
                     .as(line)
-                    .isGreaterThanOrEqualTo(type.equals("counter") ? counts.getOrDefault(series, 0L) : 0);
-            counts.put(series, value);
+                    .isGreaterThanOrEqualTo(type.equals("counter") ? lastValueBySeries.getOrDefault(series, 0L) : 0);
+            lastValueBySeries.put(series, value);
         }
         assertThat(families).hasSizeGreaterThan(30);
         assertThat(lines.get(lines.size() - 1)).isEqualTo("# EOF");
@@ -104,15 +105,15 @@ final class MetricsOptionTest {
 
     @Test
     void collectingMetricsDoesNotChangeTheRun() {
-        String[] plain = {"run", "scenarios/administration.yaml", "--json"};
-        String[] measured = {
+        String[] plainArgs = {"run", "scenarios/administration.yaml", "--json"};
+        String[] argsWithMetrics = {
             "run",
             "scenarios/administration.yaml",
             "--json",
             "--metrics",
             directory.resolve("m").toString()
         };
-        assertThat(CliResult.run(measured)).isEqualTo(CliResult.run(plain));
+        assertThat(CliResult.run(argsWithMetrics)).isEqualTo(CliResult.run(plainArgs));
     }
 
     @Test

@@ -17,7 +17,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Tests of the Perfetto trace that {@code run --out} writes. */
 final class PerfettoTraceTest {
-    private static final String KILL =
+    private static final String KILL_SCENARIO =
             """
             scenario: The leader is killed
             servers: 3
@@ -55,7 +55,7 @@ final class PerfettoTraceTest {
         return events;
     }
 
-    private static SortedMap<String, List<JsonNode>> slices(String trace) {
+    private static SortedMap<String, List<JsonNode>> slicesByTrack(String trace) {
         SortedMap<String, List<JsonNode>> tracks = new TreeMap<>();
         for (JsonNode event : events(trace, "X")) {
             tracks.computeIfAbsent(event.get("pid") + "/" + event.get("tid"), t -> new ArrayList<>())
@@ -70,18 +70,18 @@ final class PerfettoTraceTest {
 
     @Test
     void showsRolesFaultsElectionsAndVotes() throws IOException {
-        String trace = trace(KILL);
+        String trace = trace(KILL_SCENARIO);
         CliGoldenFiles.compare("trace.json", trace);
-        assertThat(trace(KILL)).isEqualTo(trace);
+        assertThat(trace(KILL_SCENARIO)).isEqualTo(trace);
     }
 
     /** Perfetto drops overlapping slices, and flow events that do not lie within a slice. */
     @Test
     void slicesDoNotOverlapAndFlowEventsLieWithinSlices() throws IOException {
-        String trace =
-                trace(KILL.replace("timeline:", "nemesis: {faults: [kill, partition, pause], every: 2s}\ntimeline:")
-                        .replace("14s", "4m"));
-        SortedMap<String, List<JsonNode>> tracks = slices(trace);
+        String trace = trace(KILL_SCENARIO
+                .replace("timeline:", "nemesis: {faults: [kill, partition, pause], every: 2s}\ntimeline:")
+                .replace("14s", "4m"));
+        SortedMap<String, List<JsonNode>> tracks = slicesByTrack(trace);
         assertThat(tracks).hasSizeGreaterThan(8);
         for (List<JsonNode> track : tracks.values()) {
             track.sort(Comparator.comparingLong(slice -> slice.get("ts").asLong()));
@@ -100,15 +100,16 @@ final class PerfettoTraceTest {
 
     @Test
     void largeClusterShowsTheGroupsWithMostLeaderChanges() throws IOException {
-        StringBuilder many = new StringBuilder("scenario: Many streams\nservers: 3\nstreams:\n");
+        StringBuilder manyStreams = new StringBuilder("scenario: Many streams\nservers: 3\nstreams:\n");
         for (int i = 100; i < 160; i++) {
-            many.append("  - {name: S")
+            manyStreams
+                    .append("  - {name: S")
                     .append(i)
                     .append(", replicas: 3, leader: n")
                     .append(i == 159 ? 1 : 2)
                     .append("}\n");
         }
-        String trace = trace(many + "timeline: [{at: 1s, kill: n1}]\nrun for: 12s\n");
+        String trace = trace(manyStreams + "timeline: [{at: 1s, kill: n1}]\nrun for: 12s\n");
         assertThat(events(trace, "M").stream()
                         .filter(event -> event.get("name").asString().equals("thread_name"))
                         .map(event -> event.get("args").get("name").asString())

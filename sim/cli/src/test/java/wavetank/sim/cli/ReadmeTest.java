@@ -61,13 +61,13 @@ final class ReadmeTest {
     @Test
     void documentedOutputMatchesRealOutput() throws IOException {
         String path = "scenarios/administration.yaml";
-        String real = CliResult.run("run", path).out();
-        List<String> shown = shownOutput();
-        assertThat(shown).hasSizeGreaterThan(20);
-        assertThat(real.lines()).as("run .ci/readme").containsSubsequence(shown);
+        String actualOutput = CliResult.run("run", path).out();
+        List<String> documentedLines = documentedOutput();
+        assertThat(documentedLines).hasSizeGreaterThan(20);
+        assertThat(actualOutput.lines()).as("run .ci/readme").containsSubsequence(documentedLines);
     }
 
-    private static List<String> shownOutput() throws IOException {
+    private static List<String> documentedOutput() throws IOException {
         String block = readme().replaceFirst("(?s).*<!-- output: [^\n]*-->\n```text\n", "")
                 .replaceFirst("(?s)\n```\n<!-- end of output.*", "");
         return block.lines().filter(line -> !line.equals("…")).toList();
@@ -83,7 +83,7 @@ final class ReadmeTest {
     }
 
     @Test
-    void isShort() throws IOException {
+    void hasAtMost120Lines() throws IOException {
         assertThat(readme().lines()).hasSizeLessThanOrEqualTo(120);
     }
 }

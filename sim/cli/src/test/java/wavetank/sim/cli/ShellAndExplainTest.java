@@ -17,7 +17,7 @@ final class ShellAndExplainTest {
     @TempDir
     private Path directory = Path.of("");
 
-    private static CliResult piped(String stdin, String... args) {
+    private static CliResult runWithStdin(String stdin, String... args) {
         StringBuilder out = new StringBuilder();
         StringBuilder err = new StringBuilder();
         CliConsole console = CliConsole.piped(out::append, err::append, new TreeMap<>())
@@ -28,8 +28,8 @@ final class ShellAndExplainTest {
 
     @Test
     void readsCommandsFromStdinAndEchoesThem() {
-        CliResult result =
-                piped("# a comment\nkill n1-c1\nadvance 5s\n\nquit\nkill n2-c1\n", "shell", "--topology", "c1:3");
+        CliResult result = runWithStdin(
+                "# a comment\nkill n1-c1\nadvance 5s\n\nquit\nkill n2-c1\n", "shell", "--topology", "c1:3");
         assertThat(result.status()).isEqualTo(0);
         assertThat(result.out())
                 .contains("── 0s kill n1-c1 (F1)\n── 0s wait 5s\n")
@@ -37,31 +37,32 @@ final class ShellAndExplainTest {
     }
 
     @Test
-    void usesTheExitStatusesOfRun() {
-        assertThat(piped("nats stream info NOPE --force\n", "shell").status()).isEqualTo(1);
-        CliResult invalid = piped("kil n1-c1\nadvance 1s\n", "shell");
+    void shellUsesSameExitStatusesAsRunCommand() {
+        assertThat(runWithStdin("nats stream info NOPE --force\n", "shell").status())
+                .isEqualTo(1);
+        CliResult invalid = runWithStdin("kil n1-c1\nadvance 1s\n", "shell");
         assertThat(invalid.status()).isEqualTo(3);
         assertThat(invalid.err()).isEqualTo("wavetank: shell:1:1: unknown action 'kil' (did you mean 'kill'?)\n");
         assertThat(invalid.out()).contains("── 0s wait 1s");
-        assertThat(piped("", "shell", "nowhere.yaml").err()).startsWith("wavetank: nowhere.yaml: no such file");
-        assertThat(piped("", "shell", "--topology", "c1").status()).isEqualTo(3);
+        assertThat(runWithStdin("", "shell", "nowhere.yaml").err()).startsWith("wavetank: nowhere.yaml: no such file");
+        assertThat(runWithStdin("", "shell", "--topology", "c1").status()).isEqualTo(3);
     }
 
     @Test
-    void aSavedSessionRuns() throws IOException {
+    void savedSessionRunsAsScenario() throws IOException {
         Path saved = directory.resolve("saved.yaml");
-        CliResult result = piped(
+        CliResult result = runWithStdin(
                 "kill meta leader\nuntil meta has a leader\nsave " + saved + "\n", "shell", "--topology", "c1:2,c2:3");
         assertThat(result.status()).as(result.err()).isEqualTo(0);
         assertThat(Files.readString(saved)).contains("- {kill: meta leader}");
-        CliResult rerun = piped("", "run", saved.toString());
+        CliResult rerun = runWithStdin("", "run", saved.toString());
         assertThat(rerun.status()).as(rerun.out() + rerun.err()).isEqualTo(0);
         assertThat(rerun.out()).contains("when meta has a leader");
     }
 
     @Test
     void reportsSaveFailureWithItsLocation() {
-        CliResult result = piped("advance 1s\nsave " + directory + "/nosuch/saved.yaml\n", "shell");
+        CliResult result = runWithStdin("advance 1s\nsave " + directory + "/nosuch/saved.yaml\n", "shell");
         assertThat(result.err())
                 .isEqualTo("wavetank: shell:2:6: '" + directory
                         + "/nosuch/saved.yaml' cannot be written: No such file or directory\n");
@@ -70,8 +71,8 @@ final class ShellAndExplainTest {
 
     @Test
     void explainsATopologyOrAScenario() throws IOException {
-        assertThat(piped("", "explain", "quorum").out()).startsWith("Quorum of 1 group: 1 safe");
-        assertThat(piped("", "explain", "--topology", "c1:3", "placement", "--replicas", "3")
+        assertThat(runWithStdin("", "explain", "quorum").out()).startsWith("Quorum of 1 group: 1 safe");
+        assertThat(runWithStdin("", "explain", "--topology", "c1:3", "placement", "--replicas", "3")
                         .out())
                 .startsWith("A new stream with 3 replicas would be placed on 3 servers, in cluster c1");
         Path file = directory.resolve("s.yaml");
@@ -87,23 +88,24 @@ final class ShellAndExplainTest {
                   - {explain: leader ORDERS}
                   - {explain: 'peer-remove ${leader of ORDERS}'}
                 """);
-        CliResult atEnd = piped("", "explain", "-f", file.toString(), "leader", "ORDERS");
+        CliResult atEnd = runWithStdin("", "explain", "-f", file.toString(), "leader", "ORDERS");
         assertThat(atEnd.out()).contains("leaderless for", "is killed (was leader)");
-        assertThat(piped("", "run", file.toString()).out())
+        assertThat(runWithStdin("", "run", file.toString()).out())
                 .contains("explain leader ORDERS\nORDERS: n", "This was a dry run; the cluster is unchanged.", "PASS");
-        CliResult json = piped("", "explain", "--json", "-f", file.toString(), "--at", "500ms", "placement", "ORDERS");
+        CliResult json =
+                runWithStdin("", "explain", "--json", "-f", file.toString(), "--at", "500ms", "placement", "ORDERS");
         assertThat(json.out())
                 .startsWith("{\"question\":\"placement\",\"stream\":\"ORDERS\",\"at_us\":500000,")
                 .endsWith("}\n");
-        assertThat(piped("", "run", "--json", file.toString()).out())
+        assertThat(runWithStdin("", "run", "--json", file.toString()).out())
                 .contains("{\"type\":\"explain\",\"question\":\"leader\",\"group\":\"ORDERS\"");
     }
 
     @Test
     void invalidExplainQueryExitsWithStatusThree() {
-        CliResult unknown = piped("", "explain", "leader", "ORDERS");
+        CliResult unknown = runWithStdin("", "explain", "leader", "ORDERS");
         assertThat(unknown.status()).isEqualTo(3);
         assertThat(unknown.err()).startsWith("wavetank: explain: unknown stream 'ORDERS' (known: meta)");
-        assertThat(piped("", "explain", "why").err()).startsWith("wavetank: explain: unknown question 'why'");
+        assertThat(runWithStdin("", "explain", "why").err()).startsWith("wavetank: explain: unknown question 'why'");
     }
 }

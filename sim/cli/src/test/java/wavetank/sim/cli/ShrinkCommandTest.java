@@ -37,23 +37,23 @@ final class ShrinkCommandTest {
     @SuppressWarnings("NullAway.Init")
     Path directory;
 
-    private String file(String text) throws IOException {
+    private String writeScenario(String text) throws IOException {
         return Files.writeString(directory.resolve("big.yaml"), text).toString();
     }
 
     @Test
     void reducedScenarioFailsInTheSameWay() throws IOException {
         String target = directory.resolve("small.yaml").toString();
-        CliResult shrunk = CliResult.run("shrink", file(LOSSY_SCENARIO), "-o", target);
+        CliResult shrunk = CliResult.run("shrink", writeScenario(LOSSY_SCENARIO), "-o", target);
         assertThat(shrunk.status()).as(shrunk.err()).isEqualTo(ExitCodes.OK);
         assertThat(shrunk.err())
                 .startsWith("wavetank: UNMET lost: 0: 19 lines reduced to ")
                 .endsWith("; ./wavetank run " + target + "\n");
 
-        String small = Files.readString(Path.of(target));
-        assertThat(small).startsWith("# UNMET lost: 0\n").endsWith("seed: 1\n");
-        assertThat(small).contains("power off").contains("replicas: 3");
-        assertThat(small)
+        String reducedScenario = Files.readString(Path.of(target));
+        assertThat(reducedScenario).startsWith("# UNMET lost: 0\n").endsWith("seed: 1\n");
+        assertThat(reducedScenario).contains("power off").contains("replicas: 3");
+        assertThat(reducedScenario)
                 .doesNotContain("pause")
                 .doesNotContain("isolate")
                 .doesNotContain("stream report")
@@ -69,7 +69,7 @@ final class ShrinkCommandTest {
         String withNemesis = LOSSY_SCENARIO.replaceFirst(
                 "(?s)timeline:.*run for: 7s",
                 "nemesis: {faults: [power off, pause], swarm: no, every: 4s, most at once: 3, until: 25s}\nrun for: 30s");
-        CliResult shrunk = CliResult.run("shrink", file(withNemesis), "--seed", "4", "--runs", "40");
+        CliResult shrunk = CliResult.run("shrink", writeScenario(withNemesis), "--seed", "4", "--runs", "40");
         assertThat(shrunk.status()).as(shrunk.err()).isEqualTo(ExitCodes.OK);
         assertThat(shrunk.out())
                 .doesNotContain("nemesis")
@@ -82,7 +82,7 @@ final class ShrinkCommandTest {
     void keepsTheFaultThatCausesASlowElection() throws IOException {
         CliResult shrunk = CliResult.run(
                 "shrink",
-                file(
+                writeScenario(
                         """
                         scenario: The election is too slow
                         servers: 3
@@ -99,7 +99,7 @@ final class ShrinkCommandTest {
 
     @Test
     void picksTheFailingRunOfARecording() throws IOException {
-        String slowElections = file(
+        String slowElections = writeScenario(
                 """
                 scenario: Some elections are too slow
                 servers: 3
@@ -120,7 +120,7 @@ final class ShrinkCommandTest {
 
     @Test
     void rejectsAPassingScenario() throws IOException {
-        CliResult result = CliResult.run("shrink", file("scenario: No faults\nservers: 3\n"), "--seed", "7");
+        CliResult result = CliResult.run("shrink", writeScenario("scenario: No faults\nservers: 3\n"), "--seed", "7");
         assertThat(result.status()).isEqualTo(ExitCodes.BAD_INPUT);
         assertThat(result.err()).contains("does not fail with seed 7; nothing to shrink");
     }

@@ -27,13 +27,13 @@ final class TutorialTest {
     @Test
     void everyCommandPrintsTheDocumentedOutput() throws IOException {
         String page = Files.readString(PAGE);
-        String real = BLOCK.matcher(page)
+        String regeneratedPage = BLOCK.matcher(page)
                 .replaceAll(block -> Matcher.quoteReplacement(
                         "```console\n$ ./wavetank " + block.group(1) + "\n" + output(block) + "```"));
         if (Boolean.getBoolean("golden.rewrite")) {
-            Files.writeString(PAGE, real);
+            Files.writeString(PAGE, regeneratedPage);
         }
-        assertThat(page).isEqualTo(real);
+        assertThat(page).isEqualTo(regeneratedPage);
         assertThat(BLOCK.matcher(page).results()).hasSizeGreaterThan(10);
         assertThat(page.lines().filter(line -> line.startsWith("## ") && Character.isDigit(line.charAt(3))))
                 .hasSize(6);

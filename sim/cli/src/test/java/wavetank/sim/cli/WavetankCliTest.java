@@ -16,7 +16,7 @@ import wavetank.sim.cli.support.CliConsole;
 import wavetank.sim.cli.support.ExitCodes;
 
 final class WavetankCliTest {
-    private static final String SMALL =
+    private static final String SMALL_SCENARIO =
             """
             scenario: Three servers
             servers: 3
@@ -27,7 +27,7 @@ final class WavetankCliTest {
     @SuppressWarnings("NullAway.Init")
     Path directory;
 
-    private String file(String name, String text) throws IOException {
+    private String writeFile(String name, String text) throws IOException {
         return Files.writeString(directory.resolve(name), text).toString();
     }
 
@@ -80,9 +80,9 @@ final class WavetankCliTest {
 
     @Test
     void directoryOutputIsIndependentOfJobs() throws IOException {
-        file("a.yaml", SMALL + "run for: 5s\n");
-        file("b.yaml", SMALL.replace("a leader", "no leader"));
-        file("c.yaml", SMALL + "seed: 1..3\n");
+        writeFile("a.yaml", SMALL_SCENARIO + "run for: 5s\n");
+        writeFile("b.yaml", SMALL_SCENARIO.replace("a leader", "no leader"));
+        writeFile("c.yaml", SMALL_SCENARIO + "seed: 1..3\n");
         CliResult singleJob = CliResult.run("run", directory.toString(), "--jobs", "1");
         assertThat(singleJob.out()).contains("a.yaml", "b.yaml", "c.yaml", "3 scenarios: ");
         assertThat(CliResult.run("run", directory.toString(), "--jobs", "3")).isEqualTo(singleJob);
@@ -91,8 +91,8 @@ final class WavetankCliTest {
     /** Overlapping subjects are detected only when the streams are created, not when the file is parsed. */
     @Test
     void setupFailureDoesNotStopOtherScenarios() throws IOException {
-        file("a.yaml", SMALL + "streams: [{name: A, subjects: [s]}, {name: B, subjects: [s]}]\n");
-        file("b.yaml", SMALL.replace("Three servers", "Another"));
+        writeFile("a.yaml", SMALL_SCENARIO + "streams: [{name: A, subjects: [s]}, {name: B, subjects: [s]}]\n");
+        writeFile("b.yaml", SMALL_SCENARIO.replace("Three servers", "Another"));
         CliResult run = CliResult.run("run", directory.toString());
         assertThat(run.err()).contains("a.yaml:4:37: ", "subjects overlap").hasLineCount(1);
         assertThat(run.out()).contains("b.yaml", "1 scenarios: 1 passed");
@@ -105,10 +105,10 @@ final class WavetankCliTest {
     @Test
     void sweepOfDirectoryPrintsLossesPerScenario() throws IOException {
         String load = "streams: [{name: S, subjects: [s], replicas: 3}]\nworkload: [{publish: {to: s, rate: 10/s}}]\n";
-        file("a.yaml", SMALL + load + "run for: 5s\n");
-        file(
+        writeFile("a.yaml", SMALL_SCENARIO + load + "run for: 5s\n");
+        writeFile(
                 "b.yaml",
-                SMALL.replace("[meta has a leader]", "['lost: 0']").replace("Three servers", "Power failure")
+                SMALL_SCENARIO.replace("[meta has a leader]", "['lost: 0']").replace("Three servers", "Power failure")
                         + load
                         + "allow: [S4, S5, M1]\ntimeline: [{at: 5s, power off: all}, {after: 1s, start: all}]\n");
         CliResult sweep = CliResult.run("sweep", directory.toString(), "--seeds", "1..2");
@@ -120,7 +120,7 @@ final class WavetankCliTest {
 
     @Test
     void parallelSweepPrintsTheSameAsRun() throws IOException {
-        String file = file("small.yaml", SMALL + "run for: 5s\n");
+        String file = writeFile("small.yaml", SMALL_SCENARIO + "run for: 5s\n");
         CliResult run = CliResult.run("run", file, "--seeds", "1..6", "--quiet");
         assertThat(run.status()).isEqualTo(ExitCodes.OK);
         assertThat(CliResult.run("sweep", file, "--seeds", "1..6", "--jobs", "3"))
@@ -129,7 +129,7 @@ final class WavetankCliTest {
 
     @Test
     void shardsPartitionTheSeeds() throws IOException {
-        String file = file("small.yaml", SMALL);
+        String file = writeFile("small.yaml", SMALL_SCENARIO);
         assertThat(CliResult.run("sweep", file, "--seeds", "1..3", "--shard", "1/2")
                         .out())
                 .contains("seed=1 ", "seed=3 ", "2 passed")
@@ -144,7 +144,7 @@ final class WavetankCliTest {
 
     @Test
     void reportsScenarioErrorWithItsLocation() throws IOException {
-        String file = file("wrong.yaml", "scenario: Wrong\nserverz: 3\n");
+        String file = writeFile("wrong.yaml", "scenario: Wrong\nserverz: 3\n");
         CliResult result = CliResult.run("run", file);
         assertThat(result.err())
                 .startsWith("wavetank: " + file + ":2:1: unknown key 'serverz'")
@@ -155,13 +155,13 @@ final class WavetankCliTest {
 
     @Test
     void checkAcceptsAValidFile() throws IOException {
-        String file = file("right.yaml", SMALL);
+        String file = writeFile("right.yaml", SMALL_SCENARIO);
         assertThat(CliResult.run("check", file)).isEqualTo(new CliResult(ExitCodes.OK, file + ": ok\n", ""));
     }
 
     @Test
     void theSameCommandLinePrintsTheSameBytes() throws IOException {
-        String file = file("small.yaml", SMALL);
+        String file = writeFile("small.yaml", SMALL_SCENARIO);
         CliResult first = CliResult.run("run", file, "--seed", "7");
         assertThat(first.status()).isEqualTo(ExitCodes.OK);
         assertThat(first.out()).contains("seed 7", "PASS seed=7");
@@ -169,8 +169,8 @@ final class WavetankCliTest {
     }
 
     @Test
-    void seedAndStyleComeFromFlagsThenVariablesThenTheScenario() throws IOException {
-        String file = file("small.yaml", SMALL);
+    void flagsOverrideEnvironmentWhichOverridesDefaults() throws IOException {
+        String file = writeFile("small.yaml", SMALL_SCENARIO);
         TreeMap<String, String> variables = new TreeMap<>(Map.of("WAVETANK_SEED", "5", "WAVETANK_STYLE", "classic"));
         assertThat(CliResult.run("run", file).out()).contains("seed 1 ", "style modern");
         assertThat(CliResult.runWithEnvironment(variables, "run", file).out()).contains("seed 5 ", "style classic");
@@ -181,7 +181,7 @@ final class WavetankCliTest {
 
     @Test
     void unmetExpectationExitsWithStatusOneAndIsReported() throws IOException {
-        String file = file("unmet.yaml", SMALL.replace("meta has a leader", "meta leader is n1"));
+        String file = writeFile("unmet.yaml", SMALL_SCENARIO.replace("meta has a leader", "meta leader is n1"));
         List<Integer> statuses = List.of(
                 CliResult.run("run", "--quiet", "--seed", "1", file).status(),
                 CliResult.run("run", "--quiet", "--seed", "2", file).status(),
@@ -200,7 +200,7 @@ final class WavetankCliTest {
     @Test
     void unwritableReportFailsBeforeTheRun() throws IOException {
         String unwritable = directory.resolve("nosuch/junit.xml").toString();
-        CliResult result = CliResult.run("run", "--junit", unwritable, file("small.yaml", SMALL));
+        CliResult result = CliResult.run("run", "--junit", unwritable, writeFile("small.yaml", SMALL_SCENARIO));
         assertThat(result.out()).isEmpty();
         assertThat(result.err())
                 .isEqualTo("wavetank: --junit " + unwritable + ": cannot be written: No such file or directory\n");
@@ -222,7 +222,7 @@ final class WavetankCliTest {
 
     @Test
     void jsonIsOneObjectPerLineFromStartToResult() throws IOException {
-        CliResult result = CliResult.run("run", "--json", file("small.yaml", SMALL));
+        CliResult result = CliResult.run("run", "--json", writeFile("small.yaml", SMALL_SCENARIO));
         List<String> lines = result.out().lines().toList();
         assertThat(lines.get(0)).startsWith("{\"type\":\"start\",\"schema\":1,");
         assertThat(lines).allMatch(line -> line.startsWith("{\"type\":\"") && line.endsWith("}"));
@@ -231,7 +231,7 @@ final class WavetankCliTest {
 
     @Test
     void tracingDoesNotChangeTheRun() throws IOException {
-        String file = file("small.yaml", SMALL);
+        String file = writeFile("small.yaml", SMALL_SCENARIO);
         Path trace = directory.resolve("trace.txt");
         assertThat(CliResult.run("run", file, "--trace", trace.toString())).isEqualTo(CliResult.run("run", file));
         assertThat(Files.readString(trace))
@@ -241,9 +241,9 @@ final class WavetankCliTest {
 
     @Test
     void runsAllScenariosInADirectory() throws IOException {
-        file("b.yaml", SMALL);
-        file("a.yaml", SMALL);
-        file("notes.txt", "not a scenario");
+        writeFile("b.yaml", SMALL_SCENARIO);
+        writeFile("a.yaml", SMALL_SCENARIO);
+        writeFile("notes.txt", "not a scenario");
         CliResult result = CliResult.run("run", directory.toString());
         assertThat(result.out()).containsSubsequence("a.yaml", "b.yaml");
         assertThat(result.status()).isEqualTo(ExitCodes.OK);
@@ -269,7 +269,7 @@ final class WavetankCliTest {
 
     @Test
     void atOptionRunsTheTimelineFirst() throws IOException {
-        String file = file(
+        String file = writeFile(
                 "late.yaml",
                 """
             scenario: A stream is created by the timeline

@@ -51,9 +51,9 @@ public final class DiskController {
     /** Corrupts the logs of all Raft groups on the server. */
     public void corruptLogs(SimServer server, FileCorruption corruption) {
         List<String> affected = new ArrayList<>();
-        for (SimServer.StoredGroup file : server.fileBackedGroups()) {
-            if (file.storage().corruptLog(corruption, randomNumbers(server, file))) {
-                affected.add(file.group());
+        for (SimServer.StoredGroup stored : server.fileBackedGroups()) {
+            if (stored.storage().corruptLog(corruption, randomNumbers(server, stored))) {
+                affected.add(stored.group());
             }
         }
         server.reportLoss(affected, StorageLoss.DAMAGED);
@@ -61,16 +61,16 @@ public final class DiskController {
 
     /** Corrupts the term and vote files of all Raft groups on the server. */
     public void corruptVotes(SimServer server, FileCorruption corruption) {
-        for (SimServer.StoredGroup file : server.fileBackedGroups()) {
-            file.storage().corruptTermVote(corruption, randomNumbers(server, file));
+        for (SimServer.StoredGroup stored : server.fileBackedGroups()) {
+            stored.storage().corruptTermVote(corruption, randomNumbers(server, stored));
         }
         server.reportLoss(server.storedGroupNames(false), StorageLoss.VOTE);
     }
 
     /** Corrupts the peer files of all Raft groups on the server. */
     public void corruptPeerFiles(SimServer server, FileCorruption corruption) {
-        for (SimServer.StoredGroup file : server.fileBackedGroups()) {
-            file.storage().corruptPeers(corruption, randomNumbers(server, file));
+        for (SimServer.StoredGroup stored : server.fileBackedGroups()) {
+            stored.storage().corruptPeers(corruption, randomNumbers(server, stored));
         }
         server.reportLoss(server.storedGroupNames(false), StorageLoss.PEERS);
     }
@@ -95,9 +95,9 @@ public final class DiskController {
     }
 
     /** Returns random numbers in [0, 1) that are independent of those used for stream files. */
-    private DoubleSupplier randomNumbers(SimServer server, SimServer.StoredGroup file) {
+    private DoubleSupplier randomNumbers(SimServer server, SimServer.StoredGroup stored) {
         long[] draw = {0};
-        long store = -1L - file.storage().number();
+        long store = -1L - stored.storage().number();
         return () -> random.unit(RandomStream.DAMAGE, store << 32 | server.index(), draw[0]++, now());
     }
 
@@ -105,12 +105,12 @@ public final class DiskController {
      * Makes the snapshots of the matching groups unreadable. Without the meta group's snapshot, the server may lose any
      * other group too.
      */
-    public void corruptSnapshots(SimServer server, Predicate<String> names) {
+    public void corruptSnapshots(SimServer server, Predicate<String> groupFilter) {
         List<String> affected = new ArrayList<>();
-        for (SimServer.StoredGroup file : server.fileBackedGroups()) {
-            if (names.test(file.group()) && file.storage().snapshotIndex() > 0) {
-                file.storage().corruptSnapshot();
-                affected.add(file.group());
+        for (SimServer.StoredGroup stored : server.fileBackedGroups()) {
+            if (groupFilter.test(stored.group()) && stored.storage().snapshotIndex() > 0) {
+                stored.storage().corruptSnapshot();
+                affected.add(stored.group());
             }
         }
         if (affected.contains(MetaGroup.NAME)) {
@@ -146,7 +146,7 @@ public final class DiskController {
     }
 
     private static void forEachStorage(SimServer server, Consumer<RaftStorage> action) {
-        server.fileBackedGroups().forEach(file -> action.accept(file.storage()));
+        server.fileBackedGroups().forEach(stored -> action.accept(stored.storage()));
     }
 
     /**
@@ -157,7 +157,7 @@ public final class DiskController {
         return server.isRunning()
                 && !server.isPaused()
                 && server.fileBackedGroups().stream()
-                        .allMatch(file -> file.storage().isIntact())
+                        .allMatch(stored -> stored.storage().isIntact())
                 && runtime.membersOf(server.index()).stream()
                         .allMatch(member -> member.view().isCurrent(now()));
     }

@@ -102,14 +102,14 @@ final class ProcessManager {
     }
 
     /**
-     * Powers off the machine, whether or not a process is running. {@code mode} decides what happens to unsynced
+     * Powers off the machine, whether or not a process is running. {@code unsyncedWrites} decides what happens to unsynced
      * writes. Peers are not notified; their connections stay open but dead until the server restarts.
      */
-    void powerOff(SimServer host, UnsyncedWritePolicy mode) {
+    void powerOff(SimServer host, UnsyncedWritePolicy unsyncedWrites) {
         if (host.isRunning()) {
             halt(host, ServerState.POWER_OFF);
         }
-        host.powerOff(mode);
+        host.powerOff(unsyncedWrites);
         notifyStateChange(host);
     }
 
@@ -145,7 +145,7 @@ final class ProcessManager {
      * Enters lame-duck mode: the server refuses new clients, transfers its leaderships, waits a second if it had any,
      * and exits after disconnecting its clients.
      */
-    void lameDuck(SimServer host) {
+    void enterLameDuckMode(SimServer host) {
         JetStreamServer server = host.serverOrNull();
         assert server != null : host.name() + " is not running";
         host.beginShutdown(ServerState.LAME_DUCK);

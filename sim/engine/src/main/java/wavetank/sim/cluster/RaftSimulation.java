@@ -38,7 +38,7 @@ public final class RaftSimulation {
      * @param disk write and sync latencies
      * @param profile the server version
      * @param syncInterval time between log syncs in µs; 0 to sync every write
-     * @param snapshotEvery number of entries after which a member takes a snapshot and compacts its log
+     * @param snapshotInterval number of entries after which a member takes a snapshot and compacts its log
      */
     public record Spec(
             long seed,
@@ -48,11 +48,11 @@ public final class RaftSimulation {
             RaftTimings timings,
             RaftProfile profile,
             long syncInterval,
-            int snapshotEvery) {
-        private static final int SNAPSHOT_EVERY = 8_192;
+            int snapshotInterval) {
+        private static final int DEFAULT_SNAPSHOT_INTERVAL = 8_192;
 
         /** NATS {@code defaultSyncInterval}. */
-        private static final long SYNC_INTERVAL = 2 * MINUTE;
+        private static final long DEFAULT_SYNC_INTERVAL = 2 * MINUTE;
 
         /** Returns a configuration with the default latencies and timers, and infrequent snapshots. */
         public static Spec of(long seed, int servers) {
@@ -63,17 +63,17 @@ public final class RaftSimulation {
                     ClusterSpec.Disk.DEFAULT,
                     RaftTimings.PRODUCTION,
                     RaftProfile.V2_14_5,
-                    SYNC_INTERVAL,
-                    SNAPSHOT_EVERY);
+                    DEFAULT_SYNC_INTERVAL,
+                    DEFAULT_SNAPSHOT_INTERVAL);
         }
 
-        public Spec withSnapshotEvery(int entries) {
+        public Spec withSnapshotInterval(int entries) {
             return new Spec(seed, servers, network, disk, timings, profile, syncInterval, entries);
         }
 
         public Spec withProfile(RaftProfile newProfile) {
             long interval = newProfile.syncsEveryWrite() ? 0 : syncInterval;
-            return new Spec(seed, servers, network, disk, timings, newProfile, interval, snapshotEvery);
+            return new Spec(seed, servers, network, disk, timings, newProfile, interval, snapshotInterval);
         }
     }
 
@@ -139,9 +139,9 @@ public final class RaftSimulation {
         loop.runUntil(time);
     }
 
-    /** Runs until {@code done} is true, for at most {@code micros} µs from now, and returns whether it became true. */
-    public boolean runUntil(long micros, BooleanSupplier done) {
-        return loop.runUntil(now() + micros, done);
+    /** Runs until {@code done} is true, for at most {@code timeout} µs from now, and returns whether it became true. */
+    public boolean runUntil(long timeout, BooleanSupplier done) {
+        return loop.runUntil(now() + timeout, done);
     }
 
     /**
@@ -194,15 +194,15 @@ public final class RaftSimulation {
     }
 
     /**
-     * Powers off the server and closes its connections. {@code mode} decides what happens to unsynced writes.
+     * Powers off the server and closes its connections. {@code unsyncedWrites} decides what happens to unsynced writes.
      *
      * @return whether any log entries were lost
      */
-    public boolean powerOff(int server, UnsyncedWritePolicy mode) {
+    public boolean powerOff(int server, UnsyncedWritePolicy unsyncedWrites) {
         if (isUp(server) || isPaused(server)) {
             kill(server);
         }
-        return servers.get(server).powerOff(mode);
+        return servers.get(server).powerOff(unsyncedWrites);
     }
 
     /** Restarts a stopped server from its files and connects it immediately. */
@@ -218,18 +218,18 @@ public final class RaftSimulation {
 
     /** Closes all connections of the server. Its process keeps running. */
     public void disconnect(int server) {
-        connect(server, false);
+        setConnected(server, false);
     }
 
     /** Connects the server to all running servers. */
     public void reconnect(int server) {
-        connect(server, true);
+        setConnected(server, true);
     }
 
-    private void connect(int server, boolean up) {
+    private void setConnected(int server, boolean connected) {
         for (int other = 0; other < spec.servers(); other++) {
-            if (other != server && (!up || isUp(other) || isPaused(other))) {
-                runtime.linkController().connect(server, other, up);
+            if (other != server && (!connected || isUp(other) || isPaused(other))) {
+                runtime.linkController().connect(server, other, connected);
             }
         }
     }

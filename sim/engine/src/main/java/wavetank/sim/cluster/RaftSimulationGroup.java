@@ -154,9 +154,9 @@ public final class RaftSimulationGroup {
      */
     public void join(int server) {
         assert !runsOn(server) && leader != RaftView.NO_PEER : server;
-        long[] sets = joinPeerSets == null ? new long[simulation.spec().servers()] : joinPeerSets;
-        joinPeerSets = sets;
-        sets[server] = node(leader).peers() | 1L << server;
+        long[] peerSets = joinPeerSets == null ? new long[simulation.spec().servers()] : joinPeerSets;
+        joinPeerSets = peerSets;
+        peerSets[server] = node(leader).peers() | 1L << server;
         simulation.startMember(this, server);
     }
 
@@ -214,14 +214,14 @@ public final class RaftSimulationGroup {
         }
         boolean restarted = group.hasSlot(index); // A member that restarts without storage has lost its data.
         RaftStorage storage = server.storage(group.name);
-        boolean fresh = storage == null;
+        boolean isStorageNew = storage == null;
         if (storage == null) {
             storage = RaftStorage.bootstrap(initialPeers, Long.bitCount(initialPeers));
             server.putStorage(simulation.now(), group.name, storage, true);
         } else {
             storage.rewriteUnreadablePeers(initialPeers, Long.bitCount(initialPeers));
         }
-        boolean recovering = restarted && (fresh || !joined);
+        boolean recovering = restarted && (isStorageNew || !joined);
         RaftOptions options = new RaftOptions(
                 group.id,
                 index,
@@ -268,7 +268,7 @@ public final class RaftSimulationGroup {
 
         private boolean isSnapshotDue(RaftNode node) {
             long compactedIndex = Math.max(node.snapshotIndex(), node.firstIndex() - 1);
-            return node.applied() - compactedIndex >= simulation.spec().snapshotEvery();
+            return node.applied() - compactedIndex >= simulation.spec().snapshotInterval();
         }
 
         @Override

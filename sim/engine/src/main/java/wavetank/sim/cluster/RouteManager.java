@@ -14,9 +14,9 @@ import wavetank.sim.net.LinkMatrix;
 /** Opens and closes the connections between servers (routes and gateways), and notifies the processes at both ends. */
 final class RouteManager {
     /** NATS {@code defaultRouteMaxPingInterval}, {@code gwMaxPingInterval}. */
-    private static final long ROUTE_PING = 30 * SECOND;
+    private static final long MAX_ROUTE_PING_INTERVAL = 30 * SECOND;
 
-    private static final long GATEWAY_PING = 15 * SECOND;
+    private static final long MAX_GATEWAY_PING_INTERVAL = 15 * SECOND;
 
     private final MultiRaftRuntime runtime;
     private final LinkMatrix links;
@@ -97,7 +97,8 @@ final class RouteManager {
     static long pingInterval(SimServer from, SimServer to) {
         boolean sameCluster = from.cluster().equals(to.cluster());
         return Math.min(
-                from.spec().options().pingIntervalNanos() / NANOS_PER_MICRO, sameCluster ? ROUTE_PING : GATEWAY_PING);
+                from.spec().options().pingIntervalNanos() / NANOS_PER_MICRO,
+                sameCluster ? MAX_ROUTE_PING_INTERVAL : MAX_GATEWAY_PING_INTERVAL);
     }
 
     /**
@@ -106,7 +107,7 @@ final class RouteManager {
      */
     long staleAfter(SimServer silent, SimServer other) {
         long interval = pingInterval(other, silent);
-        int number = link(other, silent).number();
-        return 2 * interval + runtime.random().below(interval, RandomStream.TICKER, number, runtime.now(), 1);
+        int linkNumber = link(other, silent).number();
+        return 2 * interval + runtime.random().below(interval, RandomStream.TICKER, linkNumber, runtime.now(), 1);
     }
 }

@@ -50,7 +50,7 @@ final class ServerProcess implements ServerRuntime {
     private final long startedAt;
     private final ConnectionRegistry sockets;
     private final SourceTrafficPublisher sourceTraffic;
-    private boolean connected;
+    private boolean hasHadRoute;
 
     /** Whether this process has started running its Raft nodes. */
     private boolean raftStarted;
@@ -95,8 +95,8 @@ final class ServerProcess implements ServerRuntime {
     /** Handles a new route. The first route starts the Raft nodes. */
     void onRouteConnected(SimServer other) {
         sockets.onRouteConnected(other);
-        if (!connected) {
-            connected = true;
+        if (!hasHadRoute) {
+            hasHadRoute = true;
             long waited = Math.max(0, now() - startedAt - ServiceTimes.BOOT);
             long sinceLastPoll = waited % ServiceTimes.ROUTING_POLL;
             schedule(sinceLastPoll == 0 ? 0 : ServiceTimes.ROUTING_POLL - sinceLastPoll, this::startRaftNodes);

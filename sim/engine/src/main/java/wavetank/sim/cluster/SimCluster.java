@@ -173,9 +173,9 @@ public final class SimCluster {
 
     /** Sets the observer, replacing any previous one. */
     public void setObserver(ClusterObserver observer) {
-        boolean none = observer == ClusterObserver.NONE;
-        runtime.setObserver(none ? RaftObserver.NONE : observer);
-        router.setObserver(none ? ClientObserver.NONE : observer);
+        boolean isNoOp = observer == ClusterObserver.NONE;
+        runtime.setObserver(isNoOp ? RaftObserver.NONE : observer);
+        router.setObserver(isNoOp ? ClientObserver.NONE : observer);
     }
 
     // ---- processes
@@ -217,11 +217,11 @@ public final class SimCluster {
     }
 
     /**
-     * Powers off the machine, whether or not a process is running. {@code mode} decides what happens to unsynced
+     * Powers off the machine, whether or not a process is running. {@code unsyncedWrites} decides what happens to unsynced
      * writes. Peers are not notified; their connections stay open but dead until the server restarts.
      */
-    public void powerOff(SimServer host, UnsyncedWritePolicy mode) {
-        processes.powerOff(host, mode);
+    public void powerOff(SimServer host, UnsyncedWritePolicy unsyncedWrites) {
+        processes.powerOff(host, unsyncedWrites);
     }
 
     /** Simulates SIGTERM: the server transfers its leaderships, notifies its peers and exits. */
@@ -238,8 +238,8 @@ public final class SimCluster {
      * Enters lame-duck mode: the server refuses new clients, transfers its leaderships, waits a second if it had any,
      * and exits after disconnecting its clients.
      */
-    public void lameDuck(SimServer host) {
-        processes.lameDuck(host);
+    public void enterLameDuckMode(SimServer host) {
+        processes.enterLameDuckMode(host);
     }
 
     /** Simulates SIGSTOP: the process does nothing, and incoming messages are queued. */

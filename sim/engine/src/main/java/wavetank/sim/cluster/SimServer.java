@@ -174,15 +174,17 @@ public final class SimServer extends Host {
     }
 
     /** Applies a power loss to the disk and returns whether any data was lost. The process must have ended. */
-    boolean powerOff(UnsyncedWritePolicy mode) {
+    boolean powerOff(UnsyncedWritePolicy unsyncedWrites) {
         setState(ServerState.POWER_OFF);
         long now = runtime.now();
         RandomSource random = runtime.random();
         List<String> affectedGroups = new ArrayList<>(disk.powerOff(
-                mode, syncInterval == 0, number -> random.bits(RandomStream.DISK, index(), -1 - number, now)));
+                unsyncedWrites,
+                syncInterval == 0,
+                number -> random.bits(RandomStream.DISK, index(), -1 - number, now)));
         for (StoredGroup stored : storedGroups()) {
             long draw = random.bits(RandomStream.DISK, index(), stored.storage().number(), now);
-            boolean lostEntries = stored.storage().powerOff(now, mode, draw) > 0;
+            boolean lostEntries = stored.storage().powerOff(now, unsyncedWrites, draw) > 0;
             if (lostEntries && !affectedGroups.contains(stored.group())) {
                 affectedGroups.add(stored.group());
             }
@@ -228,12 +230,12 @@ public final class SimServer extends Host {
 
     @Nullable
     RaftStorage storage(String group) {
-        SimGroup found = runtime.findGroup(group);
-        return found == null ? null : runtime.storage(found, index());
+        SimGroup simGroup = runtime.findGroup(group);
+        return simGroup == null ? null : runtime.storage(simGroup, index());
     }
 
-    void putStorage(long now, String group, RaftStorage storage, boolean file) {
-        storage.assignToDisk(storeCount++, file);
+    void putStorage(long now, String group, RaftStorage storage, boolean isFileBacked) {
+        storage.assignToDisk(storeCount++, isFileBacked);
         runtime.setStorage(runtime.getOrCreateGroup(group), index(), storage);
         updateWriteFailure(storage);
         storage.setSyncSchedule(now, syncSchedule(storage.number(), now));
@@ -277,9 +279,9 @@ public final class SimServer extends Host {
     }
 
     void deleteStorage(String group) {
-        SimGroup found = runtime.findGroup(group);
-        if (found != null) {
-            runtime.setStorage(found, index(), null);
+        SimGroup simGroup = runtime.findGroup(group);
+        if (simGroup != null) {
+            runtime.setStorage(simGroup, index(), null);
         }
     }
 

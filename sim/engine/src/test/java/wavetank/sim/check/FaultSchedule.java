@@ -67,19 +67,20 @@ record FaultSchedule(RaftProfile profile, int peers, long seed, NetworkProfile n
     /**
      * One step of the schedule.
      *
-     * @param a selects the server; for {@code SLOW}, also the latency
-     * @param b selects a second server, one side of a partition, a loss rate, a proposal count or a policy for
+     * @param serverSelector selects the server; for {@code SLOW}, also the latency
+     * @param argument selects a second server, one side of a partition, a loss rate, a proposal count or a policy for
      *     unsynced writes, depending on the kind
      * @param millis time to run after the step
      */
-    record Step(Kind kind, int a, int b, int millis) {}
+    record Step(Kind kind, int serverSelector, int argument, int millis) {}
 
     FaultSchedule {
         steps = List.copyOf(steps);
     }
 
     /** Generates {@code length} steps of the given kinds from a seed. */
-    static FaultSchedule of(RaftProfile profile, long seed, NetworkProfile network, int length, List<Kind> kinds) {
+    static FaultSchedule generate(
+            RaftProfile profile, long seed, NetworkProfile network, int length, List<Kind> kinds) {
         RandomSource random = new RandomSource(seed);
         List<Step> steps = new ArrayList<>();
         for (int i = 0; i < length; i++) {

@@ -28,7 +28,7 @@ import wavetank.sim.net.Latency;
  */
 final class FaultScheduleRunner {
     private static final long MIN_FAULT_DURATION = 5 * MINUTE;
-    private static final int SNAPSHOT_EVERY = 40;
+    private static final int SNAPSHOT_INTERVAL = 40;
 
     /** Ten failed election rounds plus network delay. */
     private static final long LEADER_TIMEOUT = 182 * SECOND;
@@ -45,7 +45,7 @@ final class FaultScheduleRunner {
     /** The name of the simulation's first group. */
     private static final String GROUP = "G0";
 
-    static final String OWN_REMOVAL = "; blocked by its own in-flight membership change: peer ";
+    static final String BLOCKED_BY_OWN_CHANGE = "; blocked by its own in-flight membership change: peer ";
 
     /** The disk latencies, pinned here so that a change of the defaults does not change what a seed produces. */
     private static final ClusterSpec.Disk DISK =
@@ -54,11 +54,11 @@ final class FaultScheduleRunner {
     private static final Latency LAN = Latency.lognormal(250, 1_000);
     private static final Latency DATAGRAMS = Latency.exponential(0, 150_000);
     private static final Latency SLOW = Latency.uniform(300_000, 500_000);
-    private static final List<UnsyncedWritePolicy> UNSYNCED = List.of(UnsyncedWritePolicy.values());
+    private static final List<UnsyncedWritePolicy> UNSYNCED_WRITE_POLICIES = List.of(UnsyncedWritePolicy.values());
     private static final long MAX_UNEVEN_LATENCY = 2 * SECOND;
 
     private final FaultSchedule schedule;
-    private final Set<Invariant> checked;
+    private final Set<Invariant> checkedInvariants;
     private final RaftChecker checker;
     private final RaftSimulation simulation;
     private final RaftSimulationGroup group;
@@ -73,12 +73,12 @@ final class FaultScheduleRunner {
     private FaultSchedule.NetworkProfile network;
     private double lossRate;
     private boolean dataLost;
-    private long sent;
+    private long lossDrawCount;
 
-    private FaultScheduleRunner(FaultSchedule schedule, Set<Invariant> checked) {
+    private FaultScheduleRunner(FaultSchedule schedule, Set<Invariant> checkedInvariants) {
         this.schedule = schedule;
         this.network = schedule.network();
-        this.checked = checked;
+        this.checkedInvariants = checkedInvariants;
         this.servers = schedule.peers() + FaultSchedule.SPARE_SERVERS;
         this.random = new RandomSource(schedule.seed());
         this.cut = new boolean[servers][servers];
@@ -91,14 +91,14 @@ final class FaultScheduleRunner {
                 RaftTimings.PRODUCTION,
                 schedule.profile(),
                 schedule.profile().syncsEveryWrite() ? 0 : 2 * MINUTE,
-                SNAPSHOT_EVERY));
+                SNAPSHOT_INTERVAL));
         List<String> names =
                 IntStream.rangeClosed(1, servers).mapToObj(i -> "n" + i).toList();
         this.checker = new RaftChecker(
                 new CheckerConfig(names, List.of(schedule.profile()), Set.of(), 1, () -> true, () -> false), this::add);
         simulation.setObserver(checker);
         simulation.setMessageFilter(
-                (now, message) -> lossRate > 0 && random.unit(RandomStream.CLIENT, 0, 0, sent++) < lossRate);
+                (now, message) -> lossRate > 0 && random.unit(RandomStream.CLIENT, 0, 0, lossDrawCount++) < lossRate);
         applyNetworkProfile();
         if (network == FaultSchedule.NetworkProfile.DATAGRAMS) {
             simulation.useDatagrams();
@@ -112,14 +112,14 @@ final class FaultScheduleRunner {
     }
 
     /** Runs the schedule with only the given invariants checked. */
-    static List<Violation> run(FaultSchedule schedule, Set<Invariant> checked) {
-        FaultScheduleRunner runner = new FaultScheduleRunner(schedule, checked);
+    static List<Violation> run(FaultSchedule schedule, Set<Invariant> checkedInvariants) {
+        FaultScheduleRunner runner = new FaultScheduleRunner(schedule, checkedInvariants);
         runner.execute();
         return runner.violations;
     }
 
     private void add(Violation violation) {
-        if (checked.contains(violation.invariant())) {
+        if (checkedInvariants.contains(violation.invariant())) {
             violations.add(violation);
         }
     }
@@ -167,64 +167,66 @@ final class FaultScheduleRunner {
     // ---- steps
 
     private void applyStep(FaultSchedule.Step step) {
-        int a = step.a() % servers;
-        int b = step.b() % servers;
+        int server = step.serverSelector() % servers;
+        int otherServer = step.argument() % servers;
         switch (step.kind()) {
-            case KILL -> kill(a);
+            case KILL -> kill(server);
             case KILL_LEADER -> {
                 if (hasLeader()) {
                     kill(group.leader());
                 }
             }
             case RESTART -> {
-                kill(a);
-                start(a);
+                kill(server);
+                start(server);
             }
-            case START -> start(a);
+            case START -> start(server);
             case START_ALL -> startAll();
-            case PAUSE -> pause(a);
-            case RESUME -> resume(a);
-            case CUT -> cut(a, b);
-            case PARTITION -> partition(step.b());
+            case PAUSE -> pause(server);
+            case RESUME -> resume(server);
+            case CUT -> cut(server, otherServer);
+            case PARTITION -> partition(step.argument());
             case HEAL -> heal();
-            case SLOW -> slow(a, b, step.a());
-            case LOSE_MESSAGES -> lossRate = step.b() / 200.0;
-            default -> applyGroupStep(step, a);
+            case SLOW -> slowDownLink(server, otherServer, step.serverSelector());
+            case LOSE_MESSAGES -> lossRate = step.argument() / 200.0;
+            default -> applyGroupStep(step, server);
         }
     }
 
-    private void applyGroupStep(FaultSchedule.Step step, int a) {
+    private void applyGroupStep(FaultSchedule.Step step, int server) {
         switch (step.kind()) {
-            case PROPOSE -> propose(a, step.b());
+            case PROPOSE -> propose(server, step.argument());
             case PROPOSE_ON_ALL_LEADERS -> proposeOnAllLeaders();
-            case STEP_DOWN -> group.stepDown(a);
+            case STEP_DOWN -> group.stepDown(server);
             case SNAPSHOT -> {
-                if (isActive(a)) {
-                    group.snapshot(a);
+                if (isActive(server)) {
+                    group.snapshot(server);
                 }
             }
             case PAUSE_APPLY -> {
-                if (isActive(a)) {
-                    appliesPaused[a] = true;
-                    group.pauseApply(a);
+                if (isActive(server)) {
+                    appliesPaused[server] = true;
+                    group.pauseApply(server);
                 }
             }
-            case RESUME_APPLY -> resumeApply(a);
-            case ADD -> add(a);
+            case RESUME_APPLY -> resumeApply(server);
+            case ADD -> add(server);
             case REMOVE -> {
                 if (hasLeader()) {
-                    group.removePeer(a);
+                    group.removePeer(server);
                 }
             }
-            default -> applyDiskStep(step, a);
+            default -> applyDiskStep(step, server);
         }
     }
 
-    private void applyDiskStep(FaultSchedule.Step step, int a) {
+    private void applyDiskStep(FaultSchedule.Step step, int server) {
         switch (step.kind()) {
-            case WIPE -> wipe(a);
-            case CORRUPT_SNAPSHOT -> corruptSnapshot(a);
-            case POWER_OFF -> dataLost |= simulation.powerOff(a, UNSYNCED.get(step.b() % UNSYNCED.size()));
+            case WIPE -> wipe(server);
+            case CORRUPT_SNAPSHOT -> corruptSnapshot(server);
+            case POWER_OFF ->
+                dataLost |= simulation.powerOff(
+                        server, UNSYNCED_WRITE_POLICIES.get(step.argument() % UNSYNCED_WRITE_POLICIES.size()));
             default -> throw new AssertionError(step);
         }
     }
@@ -276,10 +278,10 @@ final class FaultScheduleRunner {
         }
     }
 
-    private void partition(int side) {
+    private void partition(int sideBits) {
         for (int from = 0; from < servers; from++) {
             for (int to = 0; to < servers; to++) {
-                if (((side >>> from ^ side >>> to) & 1) != 0) {
+                if (((sideBits >>> from ^ sideBits >>> to) & 1) != 0) {
                     cut(from, to);
                 }
             }
@@ -299,7 +301,7 @@ final class FaultScheduleRunner {
         }
     }
 
-    private void slow(int from, int to, long latencySteps) {
+    private void slowDownLink(int from, int to, long latencySteps) {
         if (from != to) {
             simulation.setLatency(from, to, Latency.fixed(latencySteps * 50 * MILLISECOND));
         }
@@ -462,7 +464,7 @@ final class FaultScheduleRunner {
         StringBuilder text = new StringBuilder();
         for (int server = 0; server < servers; server++) {
             if (isActive(server) && group.node(server).hasPendingChange(server)) {
-                text.append(OWN_REMOVAL).append(server);
+                text.append(BLOCKED_BY_OWN_CHANGE).append(server);
             }
         }
         return text.toString();

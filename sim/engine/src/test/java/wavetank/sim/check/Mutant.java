@@ -47,7 +47,7 @@ final class Mutant {
     Mutant with(String className, String original, String replacement) {
         String name = CORE + (className.contains(".") ? "" : "raft.") + className;
         String source = sources.computeIfAbsent(name, Mutant::source);
-        Matcher matcher = ignoringLayout(original).matcher(source);
+        Matcher matcher = whitespaceInsensitivePattern(original).matcher(source);
         if (matcher.results().count() != 1) {
             throw new AssertionError(className + " must contain this code exactly once:\n" + original);
         }
@@ -56,7 +56,7 @@ final class Mutant {
     }
 
     /** Matches the code regardless of where the formatter breaks its lines. */
-    private static Pattern ignoringLayout(String code) {
+    private static Pattern whitespaceInsensitivePattern(String code) {
         return Pattern.compile(Pattern.compile("\\w+|\\S")
                 .matcher(code)
                 .results()
@@ -147,11 +147,11 @@ final class Mutant {
      * shared.
      */
     private static final class Loader extends ClassLoader {
-        private final Map<String, byte[]> changed;
+        private final Map<String, byte[]> mutatedClasses;
 
-        Loader(Map<String, byte[]> changed) {
+        Loader(Map<String, byte[]> mutatedClasses) {
             super(Mutant.class.getClassLoader());
-            this.changed = changed;
+            this.mutatedClasses = mutatedClasses;
         }
 
         @Override
@@ -166,7 +166,7 @@ final class Mutant {
         }
 
         private Class<?> define(String name) throws ClassNotFoundException {
-            byte[] bytes = changed.containsKey(name) ? requireNonNull(changed.get(name)) : read(name);
+            byte[] bytes = mutatedClasses.containsKey(name) ? requireNonNull(mutatedClasses.get(name)) : read(name);
             return defineClass(name, bytes, 0, bytes.length);
         }
 

@@ -15,7 +15,7 @@ import wavetank.sim.check.SeedSearch.FaultMix;
  */
 @Tag("slow")
 class MutantsTest {
-    record Case(String name, Invariant invariant, FaultMix faultMix, long seeds, Mutant mutant) {
+    record Case(String name, Invariant invariant, FaultMix faultMix, long maxSeeds, Mutant mutant) {
         @Override
         public String toString() {
             return name;
@@ -129,17 +129,17 @@ class MutantsTest {
 
     @ParameterizedTest
     @MethodSource("mutants")
-    void invariantDetectsMutant(Case mutant) throws ReflectiveOperationException {
-        Method firstSeed = mutant.mutant()
+    void invariantDetectsMutant(Case testCase) throws ReflectiveOperationException {
+        Method firstSeed = testCase.mutant()
                 .loader()
                 .loadClass(SeedSearch.class.getName())
                 .getMethod("firstSeed", String.class, String.class, long.class);
         long seed = (long) firstSeed.invoke(
-                null, mutant.invariant().name(), mutant.faultMix().name(), mutant.seeds());
-        System.out.println(mutant + ": " + mutant.invariant() + " with seed " + seed);
+                null, testCase.invariant().name(), testCase.faultMix().name(), testCase.maxSeeds());
+        System.out.println(testCase + ": " + testCase.invariant() + " with seed " + seed);
         assertThat(seed).isNotNegative();
         assertThat(SeedSearch.firstSeed(
-                        mutant.invariant().name(), mutant.faultMix().name(), seed + 1))
+                        testCase.invariant().name(), testCase.faultMix().name(), seed + 1))
                 .isNegative();
     }
 }

@@ -27,7 +27,7 @@ import wavetank.sim.check.FaultSchedule.Step;
  * restarts, pauses, partitions, delays, message loss, membership changes, proposals, leadership transfers and
  * snapshots.
  *
- * <p>The {@code textbook} profile must satisfy every invariant even if a minority loses data. nats-server 2.14.5 must
+ * <p>The {@code textbookSchedules} profile must satisfy every invariant even if a minority loses data. nats-server 2.14.5 must
  * do so without data loss or membership changes. Other violations are counted by invariant.
  */
 class RandomSchedulesTest {
@@ -44,25 +44,26 @@ class RandomSchedulesTest {
             Invariant.L2);
 
     @Property(tries = 60, shrinking = ShrinkingMode.BOUNDED)
-    void textbookViolatesNoInvariant(@ForAll("textbook") FaultSchedule schedule) {
+    void textbookViolatesNoInvariant(@ForAll("textbookSchedules") FaultSchedule schedule) {
         assertThat(FaultScheduleRunner.run(schedule)).isEmpty();
     }
 
     @Property(tries = 60, shrinking = ShrinkingMode.BOUNDED)
-    void serverViolatesNoInvariantWithoutDataLossOrMembershipChanges(@ForAll("stable") FaultSchedule schedule) {
+    void serverViolatesNoInvariantWithoutDataLossOrMembershipChanges(
+            @ForAll("schedulesWithoutDataLossOrMembershipChanges") FaultSchedule schedule) {
         assertThat(FaultScheduleRunner.run(schedule)).isEmpty();
     }
 
     @Property(tries = 2_000, shrinking = ShrinkingMode.BOUNDED)
     @Tag("campaign")
-    void textbookViolatesNoInvariantInLongCampaign(@ForAll("textbook") FaultSchedule schedule) {
+    void textbookViolatesNoInvariantInManySchedules(@ForAll("textbookSchedules") FaultSchedule schedule) {
         assertThat(FaultScheduleRunner.run(schedule)).isEmpty();
     }
 
     @Property(tries = 2_000, shrinking = ShrinkingMode.BOUNDED)
     @Tag("campaign")
-    void serverViolatesNoInvariantWithoutDataLossOrMembershipChangesInLongCampaign(
-            @ForAll("stable") FaultSchedule schedule) {
+    void serverViolatesNoInvariantWithoutDataLossOrMembershipChangesInManySchedules(
+            @ForAll("schedulesWithoutDataLossOrMembershipChanges") FaultSchedule schedule) {
         assertThat(FaultScheduleRunner.run(schedule)).isEmpty();
     }
 
@@ -73,13 +74,14 @@ class RandomSchedulesTest {
      * and S1, S2 or L2 less often. In every case the checker must have detected the underlying defect.
      */
     @Property(tries = 60, shrinking = ShrinkingMode.BOUNDED)
-    void serverShowsOnlyKnownDefectsWithoutDataLoss(@ForAll("server") FaultSchedule schedule) {
+    void serverShowsOnlyKnownDefectsWithoutDataLoss(@ForAll("schedulesWithoutDataLoss") FaultSchedule schedule) {
         assertThat(FaultScheduleRunner.run(schedule)).allMatch(violation -> violation.severity() == Severity.ANOMALY);
     }
 
     @Property(tries = 2_000, shrinking = ShrinkingMode.BOUNDED)
     @Tag("campaign")
-    void serverShowsOnlyKnownDefectsWithoutDataLossInLongCampaign(@ForAll("server") FaultSchedule schedule) {
+    void serverShowsOnlyKnownDefectsWithoutDataLossInManySchedules(
+            @ForAll("schedulesWithoutDataLoss") FaultSchedule schedule) {
         List<Violation> violations = FaultScheduleRunner.run(schedule);
         Statistics.collect(firstViolatedInvariant(violations));
         assertThat(violations).allMatch(violation -> violation.severity() == Severity.ANOMALY);
@@ -88,7 +90,7 @@ class RandomSchedulesTest {
 
     @Property(tries = 500, shrinking = ShrinkingMode.BOUNDED)
     @Tag("campaign")
-    void serverShowsOnlyWaivedViolationsUnderDataLoss(@ForAll("lossy") FaultSchedule schedule) {
+    void serverShowsOnlyWaivedViolationsUnderDataLoss(@ForAll("schedulesWithDataLoss") FaultSchedule schedule) {
         List<Violation> violations = FaultScheduleRunner.run(schedule);
         Statistics.collect(firstViolatedInvariant(violations));
         assertThat(violations).allMatch(violation -> violation.severity() == Severity.ANOMALY);
@@ -96,7 +98,8 @@ class RandomSchedulesTest {
 
     @Property(tries = 500, shrinking = ShrinkingMode.BOUNDED)
     @Tag("campaign")
-    void olderServerViolatesMoreInvariantsUnderMembershipChanges(@ForAll("older") FaultSchedule schedule) {
+    void olderServerViolatesMoreInvariantsUnderMembershipChanges(
+            @ForAll("olderVersionSchedules") FaultSchedule schedule) {
         List<Violation> violations = FaultScheduleRunner.run(schedule);
         Statistics.collect(firstViolatedInvariant(violations));
         assertThat(violations).allMatch(violation -> VIOLATED_BY_MEMBERSHIP_CHANGES.contains(violation.invariant()));
@@ -236,27 +239,27 @@ class RandomSchedulesTest {
     }
 
     @Provide
-    Arbitrary<FaultSchedule> textbook() {
+    Arbitrary<FaultSchedule> textbookSchedules() {
         return schedules(RaftProfile.TEXTBOOK, kind -> true);
     }
 
     @Provide
-    Arbitrary<FaultSchedule> stable() {
+    Arbitrary<FaultSchedule> schedulesWithoutDataLossOrMembershipChanges() {
         return schedules(RaftProfile.V2_14_5, kind -> !kind.changesMembers() && !kind.losesData());
     }
 
     @Provide
-    Arbitrary<FaultSchedule> server() {
+    Arbitrary<FaultSchedule> schedulesWithoutDataLoss() {
         return schedules(RaftProfile.V2_14_5, kind -> !kind.losesData());
     }
 
     @Provide
-    Arbitrary<FaultSchedule> lossy() {
+    Arbitrary<FaultSchedule> schedulesWithDataLoss() {
         return schedules(RaftProfile.V2_14_5, kind -> !kind.changesMembers());
     }
 
     @Provide
-    Arbitrary<FaultSchedule> older() {
+    Arbitrary<FaultSchedule> olderVersionSchedules() {
         return schedules(RaftProfile.V2_12_1, kind -> !kind.losesData());
     }
 

@@ -29,11 +29,11 @@ public final class SeedSearch {
         HIGH_LATENCY(FaultSchedule.NetworkProfile.UNEVEN, 60);
 
         private final FaultSchedule.NetworkProfile network;
-        private final int steps;
+        private final int stepCount;
 
-        FaultMix(FaultSchedule.NetworkProfile network, int steps) {
+        FaultMix(FaultSchedule.NetworkProfile network, int stepCount) {
             this.network = network;
-            this.steps = steps;
+            this.stepCount = stepCount;
         }
 
         private boolean includes(Kind kind) {
@@ -55,14 +55,14 @@ public final class SeedSearch {
         FaultSchedule schedule(long seed) {
             List<Kind> kinds =
                     Arrays.stream(Kind.values()).filter(this::includes).toList();
-            return FaultSchedule.of(RaftProfile.V2_14_5, seed, network, steps, kinds);
+            return FaultSchedule.generate(RaftProfile.V2_14_5, seed, network, stepCount, kinds);
         }
     }
 
-    /** Returns the first seed below {@code seeds} whose schedule violates the invariant, or −1 if there is none. */
-    public static long firstSeed(String invariant, String faultMix, long seeds) {
+    /** Returns the first seed below {@code maxSeeds} whose schedule violates the invariant, or −1 if there is none. */
+    public static long firstSeed(String invariant, String faultMix, long maxSeeds) {
         EnumSet<Invariant> checked = EnumSet.of(Invariant.valueOf(invariant));
-        for (long seed = 0; seed < seeds; seed++) {
+        for (long seed = 0; seed < maxSeeds; seed++) {
             FaultSchedule schedule = FaultMix.valueOf(faultMix).schedule(seed);
             if (violates(schedule, checked)) {
                 return seed;

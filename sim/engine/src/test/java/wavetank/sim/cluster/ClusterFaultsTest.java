@@ -150,9 +150,9 @@ final class ClusterFaultsTest {
         assertThat(victim.state()).isEqualTo(ServerState.KILLED);
         assertThat(victim.isRunning()).isFalse();
         assertThat(client.isConnected()).isFalse();
-        long killed = cluster.now();
+        long killedAt = cluster.now();
         await("reported offline", 250 * SECOND, () -> isOffline(victim));
-        assertThat(cluster.now() - killed).isBetween(150 * SECOND, 240 * SECOND);
+        assertThat(cluster.now() - killedAt).isBetween(150 * SECOND, 240 * SECOND);
     }
 
     @Test

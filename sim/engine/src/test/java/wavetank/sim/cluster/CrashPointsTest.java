@@ -86,7 +86,7 @@ final class CrashPointsTest {
                 Objects.requireNonNull(server.serverOrNull()).inspector().stream("APP", "ORDERS"));
     }
 
-    private RaftStorage disk(SimServer server) {
+    private RaftStorage raftStorage(SimServer server) {
         return Objects.requireNonNull(server.storage(group));
     }
 
@@ -107,7 +107,7 @@ final class CrashPointsTest {
 
     @Test
     void entryIsPersistedOnlyIfCrashFollowsAppend() {
-        long before = disk(leader).lastIndex();
+        long lastIndexBefore = raftStorage(leader).lastIndex();
         SimServer other = cluster.servers().stream()
                 .filter(s -> s != leader && s != follower)
                 .findFirst()
@@ -118,14 +118,14 @@ final class CrashPointsTest {
         runFor(SECOND);
         assertKilled(follower);
         assertKilled(other);
-        assertThat(disk(follower).lastIndex()).isEqualTo(before);
-        assertThat(disk(other).lastIndex()).isEqualTo(before + 1);
+        assertThat(raftStorage(follower).lastIndex()).isEqualTo(lastIndexBefore);
+        assertThat(raftStorage(other).lastIndex()).isEqualTo(lastIndexBefore + 1);
         assertThat(responses).as("no follower acknowledged the entry").isEmpty();
     }
 
     @Test
     void crashesOnlyAtTheGivenOccurrence() {
-        long before = disk(follower).lastIndex();
+        long lastIndexBefore = raftStorage(follower).lastIndex();
         cluster.crashPoints()
                 .arm(follower, Point.AFTER_WAL_APPEND, 3, () -> cluster.powerOff(follower, UnsyncedWritePolicy.KEEP));
         for (int i = 0; i < 4; i++) {
@@ -133,7 +133,7 @@ final class CrashPointsTest {
             runFor(SECOND);
         }
         assertThat(follower.state()).isEqualTo(ServerState.POWER_OFF);
-        assertThat(disk(follower).lastIndex()).isEqualTo(before + 3);
+        assertThat(raftStorage(follower).lastIndex()).isEqualTo(lastIndexBefore + 3);
         assertThat(responses).hasSize(4);
     }
 
@@ -141,7 +141,7 @@ final class CrashPointsTest {
 
     @Test
     void voteIsLostOnlyIfCrashPrecedesWrite() {
-        long term = disk(follower).term();
+        long term = raftStorage(follower).term();
         SimServer other = cluster.servers().stream()
                 .filter(s -> s != leader && s != follower)
                 .findFirst()
@@ -152,7 +152,7 @@ final class CrashPointsTest {
         runFor(20 * SECOND);
         assertKilled(follower);
         assertKilled(other);
-        assertThat(disk(follower).term()).isEqualTo(term);
+        assertThat(raftStorage(follower).term()).isEqualTo(term);
         List<Long> terms = other.storedGroupNames(false).stream()
                 .map(name -> Objects.requireNonNull(other.storage(name)).term())
                 .toList();
@@ -168,20 +168,20 @@ final class CrashPointsTest {
 
     @Test
     void snapshotTakesEffectAtRenameAndLogIsCompactedAfterwards() {
-        long last = disk(follower).lastIndex();
+        long last = raftStorage(follower).lastIndex();
         crashAt(follower, Point.BEFORE_SNAPSHOT_RENAME);
         snapshot(follower);
         assertKilled(follower);
-        assertThat(disk(follower).snapshotIndex()).isZero();
+        assertThat(raftStorage(follower).snapshotIndex()).isZero();
         crashAt(leader, Point.AFTER_SNAPSHOT_WRITTEN);
         snapshot(leader);
         assertKilled(leader);
-        assertThat(disk(leader).snapshotIndex()).isEqualTo(last);
-        assertThat(disk(leader).firstIndex()).isEqualTo(1);
+        assertThat(raftStorage(leader).snapshotIndex()).isEqualTo(last);
+        assertThat(raftStorage(leader).firstIndex()).isEqualTo(1);
         cluster.start(leader);
         cluster.start(follower);
         runFor(20 * SECOND);
-        assertThat(disk(leader).firstIndex()).isEqualTo(last + 1);
+        assertThat(raftStorage(leader).firstIndex()).isEqualTo(last + 1);
         assertThat(orders(leader).store().messages()).isEqualTo(1);
         assertThat(orders(follower).store().messages()).isEqualTo(1);
     }

@@ -30,8 +30,8 @@ import wavetank.sim.net.Latency;
  */
 class LinkOrderTest {
     private static final long TICK = 10 * MILLISECOND;
-    private static final int TOGGLES = 8;
-    private static final int SENT = 200;
+    private static final int TOGGLE_COUNT = 8;
+    private static final int MESSAGE_COUNT = 200;
 
     enum FaultKind {
         CUT,
@@ -44,17 +44,17 @@ class LinkOrderTest {
 
     @Property(tries = 300)
     void messagesArriveOnceAndInOrder(
-            @ForAll @Size(TOGGLES) List<FaultKind> toggled,
-            @ForAll @Size(TOGGLES) List<@IntRange(max = 20) Integer> ticks,
-            @ForAll @IntRange(min = 1, max = 10) int delay) {
-        new LinkFixture(delay).run(toggled, ticks);
+            @ForAll @Size(TOGGLE_COUNT) List<FaultKind> faultsToToggle,
+            @ForAll @Size(TOGGLE_COUNT) List<@IntRange(max = 20) Integer> ticksBetweenToggles,
+            @ForAll @IntRange(min = 1, max = 10) int latencyTicks) {
+        new LinkFixture(latencyTicks).run(faultsToToggle, ticksBetweenToggles);
     }
 
     @Property(tries = 200)
     void orderHoldsWhenLinkIsCutAgainBeforeItReopens(
-            @ForAll @Size(TOGGLES) List<@IntRange(max = 20) Integer> ticks,
-            @ForAll @IntRange(min = 1, max = 10) int delay) {
-        new LinkFixture(delay).run(Collections.nCopies(TOGGLES, FaultKind.CUT), ticks);
+            @ForAll @Size(TOGGLE_COUNT) List<@IntRange(max = 20) Integer> ticksBetweenToggles,
+            @ForAll @IntRange(min = 1, max = 10) int latencyTicks) {
+        new LinkFixture(latencyTicks).run(Collections.nCopies(TOGGLE_COUNT, FaultKind.CUT), ticksBetweenToggles);
     }
 
     /** The link from the meta leader to a follower, carrying one Raft entry and one non-Raft message per tick. */
@@ -65,7 +65,7 @@ class LinkOrderTest {
                         .map(name -> ClusterSpec.server(name, "C1"))
                         .toList()));
         private final LinkController linkController = cluster.runtime().linkController();
-        private final long write = cluster.spec().disk().write().max();
+        private final long writeLatency = cluster.spec().disk().write().max();
         private final GroupMember leader;
         private final int from;
         private final int to;
@@ -74,7 +74,7 @@ class LinkOrderTest {
         private final List<Integer> entries = new ArrayList<>();
         private final List<Integer> serverMessages = new ArrayList<>();
 
-        LinkFixture(int delay) {
+        LinkFixture(int latencyTicks) {
             cluster.startAll();
             cluster.loop().runUntil(20 * SECOND);
             SimGroup meta = cluster.runtime().allGroups().get(0);
@@ -82,18 +82,18 @@ class LinkOrderTest {
             to = (from + 1) % 3;
             leader = requireNonNull(meta.member(from));
             initialLastIndex = leader.lastIndex();
-            linkController.setLatency(from, to, Latency.fixed(delay * TICK - write));
+            linkController.setLatency(from, to, Latency.fixed(latencyTicks * TICK - writeLatency));
         }
 
-        void run(List<FaultKind> toggled, List<Integer> ticks) {
-            List<Integer> numbers = IntStream.range(0, SENT).boxed().toList();
+        void run(List<FaultKind> faultsToToggle, List<Integer> ticksBetweenToggles) {
+            List<Integer> numbers = IntStream.range(0, MESSAGE_COUNT).boxed().toList();
             cluster.setObserver(this);
             numbers.forEach(this::send);
             long at = cluster.now();
-            for (int i = 0; i < TOGGLES; i++) {
-                FaultKind fault = toggled.get(i);
+            for (int i = 0; i < TOGGLE_COUNT; i++) {
+                FaultKind fault = faultsToToggle.get(i);
                 cluster.loop().at(at, () -> toggle(fault));
-                at += ticks.get(i) * TICK;
+                at += ticksBetweenToggles.get(i) * TICK;
             }
             cluster.loop().at(at, () -> undoActions.values().forEach(Runnable::run));
             cluster.loop().runUntil(at + 10 * SECOND);
@@ -104,13 +104,13 @@ class LinkOrderTest {
         private void send(int number) {
             long at = cluster.now() + number * TICK;
             cluster.loop().at(at, () -> leader.proposeKnownPeers(leader.peers()));
-            cluster.loop().at(at + write, () -> cluster.serverTransport()
+            cluster.loop().at(at + writeLatency, () -> cluster.serverTransport()
                     .sendToServer(from, to, server -> serverMessages.add(number)));
         }
 
         @Override
         public void onRaftMessage(long now, String group, Message m) {
-            boolean relevant = m.from == from && m.to == to && m.prevIndex < initialLastIndex + SENT;
+            boolean relevant = m.from == from && m.to == to && m.prevIndex < initialLastIndex + MESSAGE_COUNT;
             if (relevant
                     && m.kind == Message.APPEND_ENTRY
                     && requireNonNull(m.entries).entryCount() > 0) {

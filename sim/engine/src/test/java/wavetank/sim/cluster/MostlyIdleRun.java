@@ -73,7 +73,7 @@ final class MostlyIdleRun {
 
     private final boolean capturesEveryStep;
     private long drawCount;
-    private long skipped;
+    private long skippedEvents;
 
     private MostlyIdleRun(Scale scale, long seed, boolean skipHeartbeats) {
         this.scale = scale;
@@ -162,7 +162,7 @@ final class MostlyIdleRun {
     }
 
     /** Unquiesces all groups and returns the running nodes. */
-    List<RaftNode> nodes() {
+    List<RaftNode> unquiesceAndGetNodes() {
         simulation.skipHeartbeats(false);
         List<RaftNode> nodes = new ArrayList<>();
         for (int server = 0; server < SERVERS; server++) {
@@ -173,8 +173,8 @@ final class MostlyIdleRun {
     }
 
     /** Returns the number of skipped events. */
-    long skipped() {
-        return skipped;
+    long skippedEvents() {
+        return skippedEvents;
     }
 
     private long draw(long bound) {
@@ -205,7 +205,7 @@ final class MostlyIdleRun {
         }
         long at = simulation.now() + 1 + draw(3 * heartbeatInterval);
         simulation.loop().at(at, randomAction());
-        for (long more = draw(3); more > 0; more--) {
+        for (long extraActions = draw(3); extraActions > 0; extraActions--) {
             Runnable next = randomAction();
             simulation.loop().at(simulation.now() + draw(at - simulation.now()), () -> simulation
                     .loop()
@@ -215,11 +215,11 @@ final class MostlyIdleRun {
 
     private Runnable randomAction() {
         int kind = (int) draw(ACTION_KINDS);
-        int a = (int) draw(SERVERS);
-        int b = (a + 1 + (int) draw(SERVERS - 1)) % SERVERS;
+        int server = (int) draw(SERVERS);
+        int otherServer = (server + 1 + (int) draw(SERVERS - 1)) % SERVERS;
         RaftSimulationGroup group = groups.get((int) draw(groups.size()));
-        long number = draw(1_000);
-        return () -> perform(kind, a, b, group, number);
+        long argument = draw(1_000);
+        return () -> perform(kind, server, otherServer, group, argument);
     }
 
     private void repairAll() {
@@ -256,34 +256,34 @@ final class MostlyIdleRun {
             }
         }
         simulation.runUntil(until);
-        skipped = Math.max(skipped, simulation.runtime().skippedEvents());
+        skippedEvents = Math.max(skippedEvents, simulation.runtime().skippedEvents());
     }
 
-    private void perform(int kind, int a, int b, RaftSimulationGroup group, long number) {
+    private void perform(int kind, int server, int otherServer, RaftSimulationGroup group, long argument) {
         switch (kind) {
-            case 0, 1 -> group.propose(() -> (int) number);
+            case 0, 1 -> group.propose(() -> (int) argument);
             case 2 -> group.stepDown();
-            case 3 -> killOrRestart(a);
+            case 3 -> killOrRestart(server);
             case 4 -> restartAll();
             case 5 -> {
-                simulation.cut(a, b);
-                cuts.add(new int[] {a, b});
+                simulation.cut(server, otherServer);
+                cuts.add(new int[] {server, otherServer});
             }
             case 6, 7 -> healAll();
-            case 8 -> pauseOrResume(a);
-            case 9 -> simulation.setLatency(a, b, slowLatency(number));
+            case 8 -> pauseOrResume(server);
+            case 9 -> simulation.setLatency(server, otherServer, slowLatency(argument));
             case 10 -> {
-                if (simulation.isUp(a) || simulation.isPaused(a)) {
-                    simulation.disconnect(a);
+                if (simulation.isUp(server) || simulation.isPaused(server)) {
+                    simulation.disconnect(server);
                 }
             }
             case 11 -> reconnectAll();
-            case 12 -> snapshotOrPauseApply(group, a, number);
-            case 13 -> changeMembers(group, a, number);
+            case 12 -> snapshotOrPauseApply(group, server, argument);
+            case 13 -> changeMembers(group, server, argument);
             case 14 ->
                 simulation.powerOff(
-                        a, UnsyncedWritePolicy.values()[(int) number % UnsyncedWritePolicy.values().length]);
-            case 15 -> loseSyncs(group, a);
+                        server, UnsyncedWritePolicy.values()[(int) argument % UnsyncedWritePolicy.values().length]);
+            case 15 -> loseSyncs(group, server);
             default -> captureState();
         }
     }
@@ -298,10 +298,10 @@ final class MostlyIdleRun {
     /**
      * Returns a fixed or variable latency that can be high enough for a response to arrive after the next heartbeat.
      */
-    private Latency slowLatency(long number) {
-        return number % 2 == 0
-                ? Latency.fixed(1 + number * heartbeatInterval / 1_200)
-                : Latency.uniform(1, 1 + number * heartbeatInterval / 800);
+    private Latency slowLatency(long argument) {
+        return argument % 2 == 0
+                ? Latency.fixed(1 + argument * heartbeatInterval / 1_200)
+                : Latency.uniform(1, 1 + argument * heartbeatInterval / 800);
     }
 
     private void killOrRestart(int server) {
@@ -345,22 +345,22 @@ final class MostlyIdleRun {
         }
     }
 
-    private static void snapshotOrPauseApply(RaftSimulationGroup group, int server, long number) {
+    private static void snapshotOrPauseApply(RaftSimulationGroup group, int server, long argument) {
         if (!group.runsOn(server)) {
             return;
         }
-        switch ((int) number % 4) {
+        switch ((int) argument % 4) {
             case 0 -> group.snapshot(server);
             case 1 -> group.pauseApply(server);
             default -> group.resumeApply(server);
         }
     }
 
-    private void changeMembers(RaftSimulationGroup group, int server, long number) {
+    private void changeMembers(RaftSimulationGroup group, int server, long argument) {
         if (group.leader() == RaftView.NO_PEER || !simulation.isUp(server)) {
             return;
         }
-        if (number % 3 == 0) {
+        if (argument % 3 == 0) {
             group.removePeer(server);
         } else {
             if (!group.runsOn(server)) {

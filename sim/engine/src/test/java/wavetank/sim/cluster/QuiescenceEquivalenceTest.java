@@ -32,13 +32,13 @@ class QuiescenceEquivalenceTest {
 
     @Property(tries = 60)
     void skippingHeartbeatsIsUnobservable(@ForAll long seed, @ForAll MostlyIdleRun.Scale scale) {
-        compare(scale, seed);
+        assertSameWithAndWithoutQuiescence(scale, seed);
     }
 
     @Property(tries = 1_000)
     @Tag("campaign")
     void skippingHeartbeatsIsUnobservableInManySchedules(@ForAll long seed, @ForAll MostlyIdleRun.Scale scale) {
-        compare(scale, seed);
+        assertSameWithAndWithoutQuiescence(scale, seed);
     }
 
     /** Fails if a new field of a node, its log or its storage is missing from {@code QuiescedNode}. */
@@ -46,10 +46,10 @@ class QuiescenceEquivalenceTest {
     void quiescencePreservesAllNodeFields(@ForAll long seed, @ForAll MostlyIdleRun.Scale scale) {
         MostlyIdleRun quiesced = MostlyIdleRun.execute(scale, seed, STEPS, true);
         MostlyIdleRun reference = MostlyIdleRun.execute(scale, seed, STEPS, false);
-        assertThat(quiesced.nodes())
+        assertThat(quiesced.unquiesceAndGetNodes())
                 .usingRecursiveComparison()
                 .ignoringFieldsMatchingRegexes(IGNORED_FIELDS)
-                .isEqualTo(reference.nodes());
+                .isEqualTo(reference.unquiesceAndGetNodes());
         assertThat(quiesced.states()).isEqualTo(reference.states());
     }
 
@@ -155,20 +155,20 @@ class QuiescenceEquivalenceTest {
 
     /** Runs the simulation and returns the number of events that were not skipped. */
     private static long eventsHandledDuring(RaftSimulation simulation, long micros) {
-        long skipped = simulation.runtime().skippedEvents();
+        long skippedBefore = simulation.runtime().skippedEvents();
         long events = simulation.eventCount();
         simulation.runUntil(simulation.now() + micros);
-        return simulation.eventCount() - events - (simulation.runtime().skippedEvents() - skipped);
+        return simulation.eventCount() - events - (simulation.runtime().skippedEvents() - skippedBefore);
     }
 
-    private static void compare(MostlyIdleRun.Scale scale, long seed) {
-        MostlyIdleRun skipped = MostlyIdleRun.execute(scale, seed, STEPS, true);
+    private static void assertSameWithAndWithoutQuiescence(MostlyIdleRun.Scale scale, long seed) {
+        MostlyIdleRun quiesced = MostlyIdleRun.execute(scale, seed, STEPS, true);
         MostlyIdleRun reference = MostlyIdleRun.execute(scale, seed, STEPS, false);
-        assertThat(skipped.states()).isEqualTo(reference.states());
-        assertThat(skipped.events()).isEqualTo(reference.events());
-        assertThat(reference.skipped()).isZero();
+        assertThat(quiesced.states()).isEqualTo(reference.states());
+        assertThat(quiesced.events()).isEqualTo(reference.events());
+        assertThat(reference.skippedEvents()).isZero();
         // In about one schedule in ten thousand, no group quiesces.
-        Statistics.collect(skipped.skipped() > 0);
+        Statistics.collect(quiesced.skippedEvents() > 0);
         Statistics.coverage(coverage -> coverage.check(true).percentage(percentage -> percentage > 95));
     }
 }

@@ -41,28 +41,28 @@ class RaftSimulationTest {
     @Test
     void killedLeaderIsReplacedAndCatchesUpAfterRestart() {
         RaftSimulationGroup group = addGroupAndAwaitLeader(simulation, 0b11111);
-        int old = group.leader();
-        simulation.kill(old);
+        int oldLeader = group.leader();
+        simulation.kill(oldLeader);
         assertThat(simulation.runUntil(30 * SECOND, group::hasStableLeader)).isTrue();
-        assertThat(group.leader()).isNotEqualTo(old);
-        simulation.restart(old);
+        assertThat(group.leader()).isNotEqualTo(oldLeader);
+        simulation.restart(oldLeader);
         simulation.runUntil(simulation.now() + 5 * SECOND);
-        assertThat(group.node(old).leader()).isEqualTo(group.leader());
-        assertThat(group.applied(old)).isEqualTo(group.applied(group.leader()));
+        assertThat(group.node(oldLeader).leader()).isEqualTo(group.leader());
+        assertThat(group.applied(oldLeader)).isEqualTo(group.applied(group.leader()));
     }
 
     @Test
     void disconnectedLeaderIsReplacedAndBecomesFollowerAfterReconnect() {
         RaftSimulationGroup group = addGroupAndAwaitLeader(simulation, 0b111);
-        int old = group.leader();
+        int oldLeader = group.leader();
         long elections = group.elections();
-        simulation.disconnect(old);
+        simulation.disconnect(oldLeader);
         assertThat(simulation.runUntil(30 * SECOND, () -> group.elections() > elections))
                 .isTrue();
-        assertThat(group.node(old).isLeader()).isTrue();
-        simulation.reconnect(old);
+        assertThat(group.node(oldLeader).isLeader()).isTrue();
+        simulation.reconnect(oldLeader);
         simulation.runUntil(simulation.now() + 5 * SECOND);
-        assertThat(group.node(old).isLeader()).isFalse();
+        assertThat(group.node(oldLeader).isLeader()).isFalse();
         assertThat(group.hasStableLeader()).isTrue();
     }
 
@@ -81,7 +81,7 @@ class RaftSimulationTest {
      * Restarts seven members, one of which has an extra entry. Returns the highest number of terms needed to elect a
      * leader, over many seeds.
      */
-    private static long maxTermsToElectAfterRestart(Latency links) {
+    private static long maxTermsToElectAfterRestart(Latency linkLatency) {
         long max = 0;
         for (int seed = 0; seed < 100; seed++) {
             RaftSimulation simulation = new RaftSimulation(RaftSimulation.Spec.of(seed, 7));
@@ -96,7 +96,7 @@ class RaftSimulationTest {
                 simulation.kill(server);
                 simulation.restart(server);
                 for (int to = 0; to < 7; to++) {
-                    simulation.setLatency(server, to, links);
+                    simulation.setLatency(server, to, linkLatency);
                 }
             }
             simulation.reconnect(leader);
@@ -128,7 +128,7 @@ class RaftSimulationTest {
     /** Runs random kills, restarts, cuts and proposals, and returns a summary of the result. */
     private static String runWithRandomFaults(long seed) {
         RaftSimulation simulation =
-                new RaftSimulation(RaftSimulation.Spec.of(seed, 7).withSnapshotEvery(20));
+                new RaftSimulation(RaftSimulation.Spec.of(seed, 7).withSnapshotInterval(20));
         List<RaftSimulationGroup> groups =
                 List.of(simulation.addGroup(0b111), simulation.addGroup(0b1111100), simulation.addGroup(0b1111111));
         Random random = new Random(seed);
@@ -205,13 +205,13 @@ class RaftSimulationTest {
     void electionsAllocateNothing() {
         RaftSimulationGroup group = addGroupAndAwaitLeader(simulation, 0b11111);
         double bytes = allocatedBytesPerRound(() -> {
-            int old = group.leader();
+            int oldLeader = group.leader();
             long elections = group.elections();
-            simulation.disconnect(old);
+            simulation.disconnect(oldLeader);
             while (group.elections() == elections) {
                 simulation.step(simulation.now() + SECOND);
             }
-            simulation.reconnect(old);
+            simulation.reconnect(oldLeader);
             simulation.runUntil(simulation.now() + 2 * SECOND);
         });
         assertThat(group.elections()).isGreaterThan(2 * ROUNDS);

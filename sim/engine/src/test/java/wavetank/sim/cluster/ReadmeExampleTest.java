@@ -27,7 +27,7 @@ final class ReadmeExampleTest {
 
     @Example
     void readmeShowsThisCode() throws IOException {
-        String shown = Files.readString(Path.of("README.md")).replaceFirst("(?s).*```java\n(.*?)```.*", "$1");
-        assertThat(Files.readString(SOURCE)).containsIgnoringWhitespaces(shown);
+        String readmeCode = Files.readString(Path.of("README.md")).replaceFirst("(?s).*```java\n(.*?)```.*", "$1");
+        assertThat(Files.readString(SOURCE)).containsIgnoringWhitespaces(readmeCode);
     }
 }

@@ -73,7 +73,7 @@ class SimClusterTest {
     }
 
     @Test
-    void wildcardSubscriberSeesApiRequestsOfBothKindsOfClient() {
+    void wildcardSubscriberSeesApiRequestsOfSocketAndSimulatedClients() {
         SimCluster cluster = fiveServerCluster(42);
         cluster.startAll();
         cluster.loop().runUntil(15 * SECOND);

@@ -52,9 +52,9 @@ final class ArchiveReader implements BackupFormat.Reader {
     }
 
     private BackupFormat.Content read(SortedMap<String, byte[]> files) {
-        byte[] meta = files.get(StoreDirectory.META);
+        byte[] meta = files.get(StoreDirectory.META_FILE);
         if (meta == null) {
-            return new BackupFormat.Content.Corrupt("open " + StoreDirectory.META + NO_FILE);
+            return new BackupFormat.Content.Corrupt("open " + StoreDirectory.META_FILE + NO_FILE);
         }
         BackupJson.StreamMeta stream = BackupJson.readStreamMeta(meta);
         String name = stream.config().name();
@@ -79,12 +79,12 @@ final class ArchiveReader implements BackupFormat.Reader {
     private MessageBlockCodec.Recovered recoverMessages(String stream, SortedMap<String, byte[]> files) {
         SortedMap<Integer, byte[]> blocks = new TreeMap<>();
         files.forEach((path, file) -> {
-            String number = between(path, StoreDirectory.MESSAGES, StoreDirectory.BLOCK);
+            String number = between(path, StoreDirectory.MESSAGES_DIR, StoreDirectory.BLOCK_SUFFIX);
             if (number.matches("[0-9]{1,9}")) {
                 blocks.put(Integer.parseInt(number), file);
             }
         });
-        byte[] indexFile = files.get(StoreDirectory.INDEX);
+        byte[] indexFile = files.get(StoreDirectory.INDEX_FILE);
         BlockIndex index = indexFile == null ? null : BlockIndex.read(stream, indexFile);
         boolean isIndexCurrent = index != null && index.matches(blocks);
         return new MessageBlockCodec(stream, clock).read(blocks, isIndexCurrent ? index : null);
@@ -99,29 +99,31 @@ final class ArchiveReader implements BackupFormat.Reader {
 
     private static List<String> consumerNames(SortedMap<String, byte[]> files) {
         return files.keySet().stream()
-                .filter(path -> path.startsWith(StoreDirectory.CONSUMERS))
-                .map(path -> path.substring(StoreDirectory.CONSUMERS.length()).split("/", 2)[0])
+                .filter(path -> path.startsWith(StoreDirectory.CONSUMERS_DIR))
+                .map(path ->
+                        path.substring(StoreDirectory.CONSUMERS_DIR.length()).split("/", 2)[0])
                 .distinct()
                 .toList();
     }
 
     private static String validateConsumer(String consumer, SortedMap<String, byte[]> files) {
-        String directory = StoreDirectory.CONSUMERS + consumer + "/";
-        for (String required : List.of(StoreDirectory.META, StoreDirectory.SUM)) {
+        String directory = StoreDirectory.CONSUMERS_DIR + consumer + "/";
+        for (String required : List.of(StoreDirectory.META_FILE, StoreDirectory.META_CHECKSUM_FILE)) {
             if (!files.containsKey(directory + required)) {
                 return "stat " + directory + required + NO_FILE;
             }
         }
-        byte[] state = files.get(directory + StoreDirectory.STATE);
+        byte[] state = files.get(directory + StoreDirectory.CONSUMER_STATE_FILE);
         return state == null || ConsumerStateFile.decode(state, 0) != null ? "" : "corrupt state file";
     }
 
     private StreamBackup.Consumer readConsumer(String name, SortedMap<String, byte[]> files) {
-        String directory = StoreDirectory.CONSUMERS + name + "/";
-        BackupJson.ConsumerMeta meta = BackupJson.readConsumerMeta(requireFile(files, directory + StoreDirectory.META));
-        byte[] state = files.get(directory + StoreDirectory.STATE);
-        long epoch = clock.instant(0).getEpochSecond();
-        @Nullable ConsumerSnapshot snapshot = state == null ? null : ConsumerStateFile.decode(state, epoch);
+        String directory = StoreDirectory.CONSUMERS_DIR + name + "/";
+        BackupJson.ConsumerMeta meta =
+                BackupJson.readConsumerMeta(requireFile(files, directory + StoreDirectory.META_FILE));
+        byte[] state = files.get(directory + StoreDirectory.CONSUMER_STATE_FILE);
+        long epochSeconds = clock.instant(0).getEpochSecond();
+        @Nullable ConsumerSnapshot snapshot = state == null ? null : ConsumerStateFile.decode(state, epochSeconds);
         return new StreamBackup.Consumer(
                 name, meta.config(), meta.created(), snapshot == null ? INITIAL_CONSUMER_STATE : snapshot);
     }

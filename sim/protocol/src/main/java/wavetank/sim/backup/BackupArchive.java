@@ -80,32 +80,35 @@ public final class BackupArchive implements BackupFormat {
         }
 
         private void addMeta(List<Supplier<byte[]>> parts, String directory, String hashKey, byte[] meta) {
-            String sum = HexFormat.of().formatHex(new HighwayHash(hashKey).checksum(meta));
-            add(parts, directory + StoreDirectory.META, () -> meta);
-            add(parts, directory + StoreDirectory.SUM, () -> sum.getBytes(US_ASCII));
+            String checksum = HexFormat.of().formatHex(new HighwayHash(hashKey).checksum(meta));
+            add(parts, directory + StoreDirectory.META_FILE, () -> meta);
+            add(parts, directory + StoreDirectory.META_CHECKSUM_FILE, () -> checksum.getBytes(US_ASCII));
         }
 
         private void addMessages(List<Supplier<byte[]>> parts) {
             MessageBlockCodec codec = new MessageBlockCodec(backup.config().name(), clock);
-            List<List<StoredMessage>> files = MessageBlockCodec.splitIntoFiles(backup.messages());
+            List<List<StoredMessage>> files = MessageBlockCodec.splitIntoBlocks(backup.messages());
             for (int i = 0; i < files.size(); i++) {
                 int number = i + 1;
                 List<StoredMessage> messages = files.get(i);
-                long end = number == files.size() ? backup.lastSeq() : 0;
+                long lastSeq = number == files.size() ? backup.lastSeq() : 0;
                 add(
                         parts,
-                        StoreDirectory.MESSAGES + number + StoreDirectory.BLOCK,
-                        () -> codec.writeFile(number, messages, end, backup.lastTimeMicros()));
+                        StoreDirectory.MESSAGES_DIR + number + StoreDirectory.BLOCK_SUFFIX,
+                        () -> codec.writeBlock(number, messages, lastSeq, backup.lastTimeMicros()));
             }
         }
 
         private void addConsumer(List<Supplier<byte[]>> parts, StreamBackup.Consumer consumer) {
-            String directory = StoreDirectory.CONSUMERS + consumer.name() + "/";
+            String directory = StoreDirectory.CONSUMERS_DIR + consumer.name() + "/";
             byte[] meta = BackupJson.write(
                     new BackupJson.ConsumerMeta(consumer.created(), consumer.name(), consumer.config()));
             addMeta(parts, directory, backup.config().name() + "/" + consumer.name(), meta);
-            long epoch = clock.instant(0).getEpochSecond();
-            add(parts, directory + StoreDirectory.STATE, () -> ConsumerStateFile.encode(consumer.state(), epoch));
+            long epochSeconds = clock.instant(0).getEpochSecond();
+            add(
+                    parts,
+                    directory + StoreDirectory.CONSUMER_STATE_FILE,
+                    () -> ConsumerStateFile.encode(consumer.state(), epochSeconds));
         }
     }
 }

@@ -33,7 +33,7 @@ final class BlockFile {
             this.bit = bit;
         }
 
-        private static Kind of(long sequence) {
+        private static Kind fromSequenceField(long sequence) {
             if ((sequence & TOMBSTONE.bit) != 0) {
                 return TOMBSTONE;
             }
@@ -47,17 +47,17 @@ final class BlockFile {
         }
     }
 
-    private static final int HEADER = 22;
-    private static final int HEADERS_LENGTH = 4;
-    private static final int WITH_HEADERS = 1 << 31;
+    private static final int RECORD_HEADER_SIZE = 22;
+    private static final int HEADERS_LENGTH_SIZE = 4;
+    private static final int HAS_HEADERS_FLAG = 1 << 31;
 
     /**
      * Offsets within a record. Of the record header, the checksum covers only the bytes between them: sequence and
      * timestamp.
      */
-    private static final int CHECKED_FROM = 4;
+    private static final int SEQUENCE_OFFSET = 4;
 
-    private static final int CHECKED_TO = 20;
+    private static final int SUBJECT_LENGTH_OFFSET = 20;
 
     private final HighwayHash hash;
 
@@ -77,13 +77,13 @@ final class BlockFile {
         byte[] headers = HeaderBlock.write(entry.headers());
         byte[] body = entry.body().toBytes();
         boolean hasHeaders = headers.length > 0;
-        int length = HEADER
+        int length = RECORD_HEADER_SIZE
                 + subject.length
-                + (hasHeaders ? HEADERS_LENGTH + headers.length : 0)
+                + (hasHeaders ? HEADERS_LENGTH_SIZE + headers.length : 0)
                 + body.length
                 + HighwayHash.BYTES;
         ByteBuffer record = ByteBuffer.allocate(length).order(ByteOrder.LITTLE_ENDIAN);
-        record.putInt(hasHeaders ? length | WITH_HEADERS : length)
+        record.putInt(hasHeaders ? length | HAS_HEADERS_FLAG : length)
                 .putLong(entry.seq() | entry.kind().bit)
                 .putLong(entry.timeNanos())
                 .putShort((short) subject.length)
@@ -91,8 +91,8 @@ final class BlockFile {
         if (hasHeaders) {
             record.putInt(headers.length).put(headers);
         }
-        byte[] start = Arrays.copyOfRange(record.array(), CHECKED_FROM, CHECKED_TO);
-        record.put(body).put(hash.checksum(start, subject, headers, body));
+        byte[] seqAndTime = Arrays.copyOfRange(record.array(), SEQUENCE_OFFSET, SUBJECT_LENGTH_OFFSET);
+        record.put(body).put(hash.checksum(seqAndTime, subject, headers, body));
         file.writeBytes(record.array());
     }
 
@@ -100,10 +100,10 @@ final class BlockFile {
     List<Entry> read(byte[] file) {
         List<Entry> entries = new ArrayList<>();
         ByteBuffer in = ByteBuffer.wrap(file).order(ByteOrder.LITTLE_ENDIAN);
-        while (in.remaining() >= HEADER) {
+        while (in.remaining() >= RECORD_HEADER_SIZE) {
             int start = in.position();
-            int length = in.getInt(start) & ~WITH_HEADERS;
-            if (length < HEADER + HighwayHash.BYTES || length > in.remaining()) {
+            int length = in.getInt(start) & ~HAS_HEADERS_FLAG;
+            if (length < RECORD_HEADER_SIZE + HighwayHash.BYTES || length > in.remaining()) {
                 break;
             }
             byte[] record = new byte[length];
@@ -117,36 +117,36 @@ final class BlockFile {
     }
 
     private boolean isValid(byte[] record) {
-        int subject = HEADER + subjectLength(record);
-        int rest = subject + (hasHeaders(record) ? HEADERS_LENGTH : 0);
-        int end = record.length - HighwayHash.BYTES;
-        if (rest > end || rest + headersLength(record) > end) {
+        int subjectEnd = RECORD_HEADER_SIZE + subjectLength(record);
+        int dataStart = subjectEnd + (hasHeaders(record) ? HEADERS_LENGTH_SIZE : 0);
+        int checksumStart = record.length - HighwayHash.BYTES;
+        if (dataStart > checksumStart || dataStart + headersLength(record) > checksumStart) {
             return false;
         }
         byte[] expected = hash.checksum(
-                Arrays.copyOfRange(record, CHECKED_FROM, CHECKED_TO),
-                Arrays.copyOfRange(record, HEADER, subject),
-                Arrays.copyOfRange(record, rest, end));
-        return Arrays.equals(expected, 0, HighwayHash.BYTES, record, end, record.length);
+                Arrays.copyOfRange(record, SEQUENCE_OFFSET, SUBJECT_LENGTH_OFFSET),
+                Arrays.copyOfRange(record, RECORD_HEADER_SIZE, subjectEnd),
+                Arrays.copyOfRange(record, dataStart, checksumStart));
+        return Arrays.equals(expected, 0, HighwayHash.BYTES, record, checksumStart, record.length);
     }
 
     private static Entry parseEntry(byte[] record) {
         ByteBuffer in = ByteBuffer.wrap(record).order(ByteOrder.LITTLE_ENDIAN);
-        long sequence = in.getLong(CHECKED_FROM);
-        int subject = HEADER + subjectLength(record);
-        int headers = subject + (hasHeaders(record) ? HEADERS_LENGTH : 0);
-        int body = headers + headersLength(record);
+        long sequence = in.getLong(SEQUENCE_OFFSET);
+        int subjectEnd = RECORD_HEADER_SIZE + subjectLength(record);
+        int headersStart = subjectEnd + (hasHeaders(record) ? HEADERS_LENGTH_SIZE : 0);
+        int bodyStart = headersStart + headersLength(record);
         return new Entry(
-                Kind.of(sequence),
+                Kind.fromSequenceField(sequence),
                 sequence & ~(Kind.ERASED.bit | Kind.TOMBSTONE.bit),
-                in.getLong(CHECKED_FROM + Long.BYTES),
-                new String(record, HEADER, subject - HEADER, StandardCharsets.UTF_8),
-                HeaderBlock.parse(Arrays.copyOfRange(record, headers, body)),
-                Payload.of(Arrays.copyOfRange(record, body, record.length - HighwayHash.BYTES)));
+                in.getLong(SEQUENCE_OFFSET + Long.BYTES),
+                new String(record, RECORD_HEADER_SIZE, subjectEnd - RECORD_HEADER_SIZE, StandardCharsets.UTF_8),
+                HeaderBlock.parse(Arrays.copyOfRange(record, headersStart, bodyStart)),
+                Payload.of(Arrays.copyOfRange(record, bodyStart, record.length - HighwayHash.BYTES)));
     }
 
     private static int subjectLength(byte[] record) {
-        return ByteBuffer.wrap(record).order(ByteOrder.LITTLE_ENDIAN).getShort(CHECKED_TO) & 0xffff;
+        return ByteBuffer.wrap(record).order(ByteOrder.LITTLE_ENDIAN).getShort(SUBJECT_LENGTH_OFFSET) & 0xffff;
     }
 
     private static boolean hasHeaders(byte[] record) {
@@ -155,6 +155,6 @@ final class BlockFile {
 
     private static int headersLength(byte[] record) {
         ByteBuffer in = ByteBuffer.wrap(record).order(ByteOrder.LITTLE_ENDIAN);
-        return hasHeaders(record) ? Math.max(0, in.getInt(HEADER + subjectLength(record))) : 0;
+        return hasHeaders(record) ? Math.max(0, in.getInt(RECORD_HEADER_SIZE + subjectLength(record))) : 0;
     }
 }

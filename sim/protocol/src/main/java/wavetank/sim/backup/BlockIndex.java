@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  * The index of a file store's message blocks, {@code msgs/index.db} (NATS {@code writeFullState}). Messages removed by
  * limits remain in their blocks; only the index records their removal.
  */
-record BlockIndex(long lastSeq, long lastTimeNanos, SortedMap<Integer, Block> blocks, int lastFile, long lastChecksum) {
+record BlockIndex(
+        long lastSeq, long lastTimeNanos, SortedMap<Integer, Block> blocks, int lastBlockNumber, long lastChecksum) {
     /**
      * The live sequences of a block: {@code firstSeq} to {@code lastSeq} inclusive, except those in {@code deleted},
      * whose bit 0 stands for sequence {@code base}.
@@ -35,11 +36,13 @@ record BlockIndex(long lastSeq, long lastTimeNanos, SortedMap<Integer, Block> bl
      * ignored.
      */
     boolean matches(SortedMap<Integer, byte[]> files) {
-        byte[] last = files.get(lastFile);
+        byte[] lastBlock = files.get(lastBlockNumber);
         return files.keySet().equals(blocks.keySet())
-                && last != null
-                && (last.length < HighwayHash.BYTES
-                        || ByteBuffer.wrap(last).order(ByteOrder.LITTLE_ENDIAN).getLong(last.length - HighwayHash.BYTES)
+                && lastBlock != null
+                && (lastBlock.length < HighwayHash.BYTES
+                        || ByteBuffer.wrap(lastBlock)
+                                        .order(ByteOrder.LITTLE_ENDIAN)
+                                        .getLong(lastBlock.length - HighwayHash.BYTES)
                                 == lastChecksum);
     }
 
@@ -73,8 +76,8 @@ record BlockIndex(long lastSeq, long lastTimeNanos, SortedMap<Integer, Block> bl
             for (long remaining = readUvarint(); remaining > 0; remaining--) {
                 blocks.put((int) readUvarint(), readBlock());
             }
-            int lastFile = (int) readUvarint();
-            return new BlockIndex(lastSeq, lastTime, blocks, lastFile, in.getLong());
+            int lastBlockNumber = (int) readUvarint();
+            return new BlockIndex(lastSeq, lastTime, blocks, lastBlockNumber, in.getLong());
         }
 
         private void skipSubjects() {

@@ -15,9 +15,9 @@ final class HighwayHash {
     static final int BYTES = 8;
 
     private static final int LANES = 4;
-    private static final int PACKET = LANES * Long.BYTES;
-    private static final int HALF = 32;
-    private static final long LOW = 0xffffffffL;
+    private static final int PACKET_BYTES = LANES * Long.BYTES;
+    private static final int HALF_LANE_BITS = 32;
+    private static final long LOW_HALF_MASK = 0xffffffffL;
     private static final int FINAL_ROUNDS = 4;
 
     private static final long[] INIT_0 = {
@@ -71,10 +71,10 @@ final class HighwayHash {
             mul0[i] = INIT_0[i];
             mul1[i] = INIT_1[i];
             v0[i] = INIT_0[i] ^ key[i];
-            v1[i] = INIT_1[i] ^ Long.rotateLeft(key[i], HALF);
+            v1[i] = INIT_1[i] ^ Long.rotateLeft(key[i], HALF_LANE_BITS);
         }
         ByteBuffer packets = littleEndian(data);
-        while (packets.remaining() >= PACKET) {
+        while (packets.remaining() >= PACKET_BYTES) {
             update(packets.getLong(), packets.getLong(), packets.getLong(), packets.getLong());
         }
         if (packets.hasRemaining()) {
@@ -87,7 +87,7 @@ final class HighwayHash {
     }
 
     private static long swapHalves(long lane) {
-        return Long.rotateLeft(lane, HALF);
+        return Long.rotateLeft(lane, HALF_LANE_BITS);
     }
 
     private void update(long a, long b, long c, long d) {
@@ -97,9 +97,9 @@ final class HighwayHash {
         v1[3] += d;
         for (int i = 0; i < LANES; i++) {
             v1[i] += mul0[i];
-            mul0[i] ^= (v1[i] & LOW) * (v0[i] >>> HALF);
+            mul0[i] ^= (v1[i] & LOW_HALF_MASK) * (v0[i] >>> HALF_LANE_BITS);
             v0[i] += mul1[i];
-            mul1[i] ^= (v0[i] & LOW) * (v1[i] >>> HALF);
+            mul1[i] ^= (v0[i] & LOW_HALF_MASK) * (v1[i] >>> HALF_LANE_BITS);
         }
         zipperMerge(v1, v0);
         zipperMerge(v0, v1);
@@ -128,26 +128,26 @@ final class HighwayHash {
     private void updateRemainder(byte[] data, int from) {
         int size = data.length - from;
         for (int i = 0; i < LANES; i++) {
-            v0[i] += ((long) size << HALF) + size;
+            v0[i] += ((long) size << HALF_LANE_BITS) + size;
             v1[i] = rotateHalves(v1[i], size);
         }
-        byte[] packet = new byte[PACKET];
+        byte[] packet = new byte[PACKET_BYTES];
         int alignedSize = size & ~3;
-        int odd = size & 3;
+        int trailingBytes = size & 3;
         System.arraycopy(data, from, packet, 0, alignedSize);
-        if (size >= PACKET / 2) {
-            System.arraycopy(data, data.length - 4, packet, PACKET - 4, 4);
-        } else if (odd > 0) {
-            packet[PACKET / 2] = data[from + alignedSize];
-            packet[PACKET / 2 + 1] = data[from + alignedSize + (odd >> 1)];
-            packet[PACKET / 2 + 2] = data[data.length - 1];
+        if (size >= PACKET_BYTES / 2) {
+            System.arraycopy(data, data.length - 4, packet, PACKET_BYTES - 4, 4);
+        } else if (trailingBytes > 0) {
+            packet[PACKET_BYTES / 2] = data[from + alignedSize];
+            packet[PACKET_BYTES / 2 + 1] = data[from + alignedSize + (trailingBytes >> 1)];
+            packet[PACKET_BYTES / 2 + 2] = data[data.length - 1];
         }
         ByteBuffer lanes = littleEndian(packet);
         update(lanes.getLong(), lanes.getLong(), lanes.getLong(), lanes.getLong());
     }
 
     private static long rotateHalves(long lane, int distance) {
-        long high = Integer.rotateLeft((int) (lane >>> HALF), distance) & LOW;
-        return high << HALF | Integer.rotateLeft((int) lane, distance) & LOW;
+        long high = Integer.rotateLeft((int) (lane >>> HALF_LANE_BITS), distance) & LOW_HALF_MASK;
+        return high << HALF_LANE_BITS | Integer.rotateLeft((int) lane, distance) & LOW_HALF_MASK;
     }
 }

@@ -21,9 +21,9 @@ final class MessageBlockCodec {
     record Recovered(long lastSeq, long lastTimeNanos, List<StoredMessage> messages) {}
 
     /** Approximate size of a block in bytes. */
-    private static final int FILE_SIZE = 4 << 20;
+    private static final int BLOCK_BYTES = 4 << 20;
 
-    private static final long SECOND_NANOS = 1_000_000_000L;
+    private static final long NANOS_PER_SECOND = 1_000_000_000L;
 
     private final String stream;
     private final WallClock clock;
@@ -36,13 +36,13 @@ final class MessageBlockCodec {
     // ---- writing
 
     /** Partitions messages into blocks. */
-    static List<List<StoredMessage>> splitIntoFiles(List<StoredMessage> messages) {
+    static List<List<StoredMessage>> splitIntoBlocks(List<StoredMessage> messages) {
         List<List<StoredMessage>> files = new ArrayList<>();
         int from = 0;
         long size = 0;
         for (int i = 0; i < messages.size(); i++) {
             size += messages.get(i).payload().size();
-            if (size >= FILE_SIZE) {
+            if (size >= BLOCK_BYTES) {
                 files.add(messages.subList(from, i + 1));
                 from = i + 1;
                 size = 0;
@@ -57,11 +57,12 @@ final class MessageBlockCodec {
      *
      * @param lastSeq the stream's last sequence if this is its last block, otherwise 0
      */
-    byte[] writeFile(int index, List<StoredMessage> messages, long lastSeq, long lastTimeMicros) {
+    byte[] writeBlock(int index, List<StoredMessage> messages, long lastSeq, long lastTimeMicros) {
         List<BlockFile.Entry> entries = new ArrayList<>();
         messages.forEach(message -> entries.add(toEntry(message)));
-        long end = messages.isEmpty() ? 0 : messages.get(messages.size() - 1).seq();
-        if (lastSeq > end) {
+        long lastMessageSeq =
+                messages.isEmpty() ? 0 : messages.get(messages.size() - 1).seq();
+        if (lastSeq > lastMessageSeq) {
             entries.add(BlockFile.Entry.erased(lastSeq, toUnixNanos(lastTimeMicros)));
         }
         return new BlockFile(stream, index).write(entries);
@@ -82,7 +83,7 @@ final class MessageBlockCodec {
             return 0;
         }
         Instant time = clock.instant(micros);
-        return time.getEpochSecond() * SECOND_NANOS + time.getNano();
+        return time.getEpochSecond() * NANOS_PER_SECOND + time.getNano();
     }
 
     // ---- reading
@@ -95,13 +96,13 @@ final class MessageBlockCodec {
     Recovered read(SortedMap<Integer, byte[]> files, @Nullable BlockIndex index) {
         NavigableMap<Long, StoredMessage> messages = new TreeMap<>();
         List<Long> deleted = new ArrayList<>();
-        long[] last = {0, 0};
+        long[] lastSeqAndTime = {0, 0};
         files.forEach((number, file) -> {
             BlockIndex.Block indexed = index == null ? null : index.blocks().get(number);
             for (BlockFile.Entry entry : new BlockFile(stream, number).read(file)) {
-                if (entry.seq() > last[0]) {
-                    last[0] = entry.seq();
-                    last[1] = entry.timeNanos();
+                if (entry.seq() > lastSeqAndTime[0]) {
+                    lastSeqAndTime[0] = entry.seq();
+                    lastSeqAndTime[1] = entry.timeNanos();
                 }
                 if (entry.kind() == BlockFile.Kind.TOMBSTONE) {
                     deleted.add(entry.seq());
@@ -114,7 +115,7 @@ final class MessageBlockCodec {
         deleted.forEach(messages::remove);
         List<StoredMessage> remaining = List.copyOf(messages.values());
         return index == null
-                ? new Recovered(last[0], last[1], remaining)
+                ? new Recovered(lastSeqAndTime[0], lastSeqAndTime[1], remaining)
                 : new Recovered(index.lastSeq(), index.lastTimeNanos(), remaining);
     }
 

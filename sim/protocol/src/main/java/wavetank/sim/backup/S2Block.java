@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 final class S2Block {
     static final int MAX_SIZE = 4 << 20;
 
-    private static final int MIN_COPY = 4;
+    private static final int MIN_COPY_LENGTH = 4;
 
     /** The first literal length code that is followed by 1 to 4 length bytes. */
     private static final int LONG_LITERAL = 60;
@@ -20,12 +20,12 @@ final class S2Block {
     private static final int LONG_REPEAT = 5;
 
     /** The bias of a repeat length stored in 1, 2 or 3 bytes. */
-    private static final int[] REPEAT_BASE = {MIN_COPY, 1 << 8, 1 << 16};
+    private static final int[] REPEAT_BASE = {MIN_COPY_LENGTH, 1 << 8, 1 << 16};
 
     private final byte[] in;
     private int position;
     private byte[] out = new byte[0];
-    private int filled;
+    private int outPosition;
     private int distance;
 
     private S2Block(byte[] in) {
@@ -55,7 +55,7 @@ final class S2Block {
                 return false;
             }
         }
-        return filled == size;
+        return outPosition == size;
     }
 
     /** Reads the varint length, or returns −1 if it is too long. */
@@ -81,12 +81,12 @@ final class S2Block {
 
     private boolean readLiteral(int code) {
         int length = (code < LONG_LITERAL ? code : readLittleEndian(code - LONG_LITERAL + 1)) + 1;
-        if (length <= 0 || length > out.length - filled || length > in.length - position) {
+        if (length <= 0 || length > out.length - outPosition || length > in.length - position) {
             return false;
         }
-        System.arraycopy(in, position, out, filled, length);
+        System.arraycopy(in, position, out, outPosition, length);
         position += length;
-        filled += length;
+        outPosition += length;
         return true;
     }
 
@@ -95,16 +95,16 @@ final class S2Block {
         if ((tag & 3) == 1) {
             int shortDistance = (tag & 0xe0) << 3 | readLittleEndian(1);
             int code = tag >> 2 & 7;
-            length = (shortDistance == 0 ? readRepeatLength(code) : code) + MIN_COPY;
+            length = (shortDistance == 0 ? readRepeatLength(code) : code) + MIN_COPY_LENGTH;
             distance = shortDistance == 0 ? distance : shortDistance;
         } else {
             length = (tag >> 2) + 1;
             distance = readLittleEndian((tag & 3) == 2 ? 2 : 4);
         }
-        if (distance <= 0 || distance > filled || length > out.length - filled) {
+        if (distance <= 0 || distance > outPosition || length > out.length - outPosition) {
             return false;
         }
-        copyFrom(filled - distance, length);
+        copyFrom(outPosition - distance, length);
         return true;
     }
 
@@ -115,12 +115,12 @@ final class S2Block {
     /** Copies byte by byte, because source and destination may overlap. */
     private void copyFrom(int from, int length) {
         if (distance == 1) {
-            Arrays.fill(out, filled, filled + length, out[from]);
+            Arrays.fill(out, outPosition, outPosition + length, out[from]);
         } else {
             for (int i = 0; i < length; i++) {
-                out[filled + i] = out[from + i];
+                out[outPosition + i] = out[from + i];
             }
         }
-        filled += length;
+        outPosition += length;
     }
 }

@@ -75,8 +75,8 @@ final class S2Reader {
     }
 
     private String readData(int kind, byte[] body) {
-        byte[] rest = Arrays.copyOfRange(body, S2Frame.CHECKSUM_SIZE, body.length);
-        byte @Nullable [] block = kind == S2Frame.UNCOMPRESSED ? rest : S2Block.decode(rest);
+        byte[] data = Arrays.copyOfRange(body, S2Frame.CHECKSUM_SIZE, body.length);
+        byte @Nullable [] block = kind == S2Frame.UNCOMPRESSED ? data : S2Block.decode(data);
         if (block == null) {
             return CORRUPT;
         }

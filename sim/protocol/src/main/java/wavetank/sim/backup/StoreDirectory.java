@@ -14,13 +14,13 @@ import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 
 /** The layout of a stream's store directory, and its tar encoding. */
 final class StoreDirectory {
-    static final String META = "meta.inf";
-    static final String SUM = "meta.sum";
-    static final String MESSAGES = "msgs/";
-    static final String BLOCK = ".blk";
-    static final String INDEX = MESSAGES + "index.db";
-    static final String CONSUMERS = "obs/";
-    static final String STATE = "o.dat";
+    static final String META_FILE = "meta.inf";
+    static final String META_CHECKSUM_FILE = "meta.sum";
+    static final String MESSAGES_DIR = "msgs/";
+    static final String BLOCK_SUFFIX = ".blk";
+    static final String INDEX_FILE = MESSAGES_DIR + "index.db";
+    static final String CONSUMERS_DIR = "obs/";
+    static final String CONSUMER_STATE_FILE = "o.dat";
 
     private static final String OWNER = "nats";
     private static final int MODE = 0600;

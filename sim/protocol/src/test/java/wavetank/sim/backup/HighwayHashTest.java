@@ -31,9 +31,9 @@ final class HighwayHashTest {
         for (int i = 0; i < length; i++) {
             data[i] = (byte) (7 * i + 1);
         }
-        byte[] start = Arrays.copyOf(data, length / 2);
-        byte[] rest = Arrays.copyOfRange(data, length / 2, length);
-        assertThat(new HighwayHash("ORDERS").checksum(start, rest))
+        byte[] firstHalf = Arrays.copyOf(data, length / 2);
+        byte[] secondHalf = Arrays.copyOfRange(data, length / 2, length);
+        assertThat(new HighwayHash("ORDERS").checksum(firstHalf, secondHalf))
                 .isEqualTo(HexFormat.of().parseHex(expected));
     }
 }

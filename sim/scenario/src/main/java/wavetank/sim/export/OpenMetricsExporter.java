@@ -189,7 +189,7 @@ public final class OpenMetricsExporter extends NoOpOutput implements RunExporter
         put(
                 MetricFamily.NUM_PENDING,
                 labels,
-                store.pending(state.deliveredStream() + 1, consumer.config().filters()));
+                store.countFrom(state.deliveredStream() + 1, consumer.config().filters()));
     }
 
     private void sample(ScenarioRun scenarioRun, GroupRef group) {

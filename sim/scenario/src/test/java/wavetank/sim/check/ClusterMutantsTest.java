@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ClusterMutantsTest {
     private static final String MUTANT_PROPERTY = "wavetank.mutant";
 
-    private static final String CLUSTER =
+    private static final String MIXED_WORKLOAD_SCENARIO =
             """
             scenario: Mixed workload with administrative commands
             servers: 5
@@ -34,7 +34,7 @@ class ClusterMutantsTest {
             """;
 
     /** n1 is replaced after 4 to 9 s but considers itself the leader for 10 s. */
-    private static final String STALE_LEADER =
+    private static final String STALE_LEADER_SCENARIO =
             """
             scenario: Reads from a stale leader
             server: textbook
@@ -123,7 +123,8 @@ class ClusterMutantsTest {
     }
 
     private static boolean isDeterministic(long seed) throws ReflectiveOperationException {
-        return (boolean) invokeRunner("isDeterministic", new Class<?>[] {String.class, long.class}, CLUSTER, seed);
+        return (boolean) invokeRunner(
+                "isDeterministic", new Class<?>[] {String.class, long.class}, MIXED_WORKLOAD_SCENARIO, seed);
     }
 
     @AfterEach
@@ -144,16 +145,16 @@ class ClusterMutantsTest {
         "endless stream list, L5",
     })
     void invariantDetectsMutant(String mutant, String invariant) throws ReflectiveOperationException {
-        assertThat(satisfies(invariant, CLUSTER)).isTrue();
+        assertThat(satisfies(invariant, MIXED_WORKLOAD_SCENARIO)).isTrue();
         System.setProperty(MUTANT_PROPERTY, mutant);
-        assertThat(satisfies(invariant, CLUSTER)).isFalse();
+        assertThat(satisfies(invariant, MIXED_WORKLOAD_SCENARIO)).isFalse();
     }
 
     @Test
     void detectsLeaderReadWithoutReadBarrier() throws ReflectiveOperationException {
-        assertThat(satisfies("H1", STALE_LEADER)).isTrue();
+        assertThat(satisfies("H1", STALE_LEADER_SCENARIO)).isTrue();
         System.setProperty(MUTANT_PROPERTY, "unconfirmed read");
-        assertThat(satisfies("H1", STALE_LEADER)).isFalse();
+        assertThat(satisfies("H1", STALE_LEADER_SCENARIO)).isFalse();
     }
 
     /**

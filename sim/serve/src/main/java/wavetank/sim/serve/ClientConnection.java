@@ -271,7 +271,7 @@ final class ClientConnection implements ProtocolClient.Receiver {
                     this,
                     requested.echo(),
                     requested.noResponders());
-            client.identity().onDisconnect(disconnected -> onDroppedByServer());
+            client.identity().setDisconnectListener(disconnected -> onDroppedByServer());
             sendOk();
         }
     }

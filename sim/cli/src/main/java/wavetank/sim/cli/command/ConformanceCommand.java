@@ -89,12 +89,13 @@ public final class ConformanceCommand implements Callable<Integer> {
     }
 
     private List<TimingMeasurement> selectedMeasurements() {
-        List<String> known =
+        List<String> measurementNames =
                 TimingMeasurement.ALL.stream().map(TimingMeasurement::name).toList();
         for (String name : names) {
             if (TimingMeasurement.ALL.stream().noneMatch(measurement -> matches(measurement, name))) {
-                throw new UsageException("unknown measurement '" + name + "'"
-                        + SpellingSuggester.didYouMean(name, known) + "; expected one of " + String.join(", ", known));
+                throw new UsageException(
+                        "unknown measurement '" + name + "'" + SpellingSuggester.didYouMean(name, measurementNames)
+                                + "; expected one of " + String.join(", ", measurementNames));
             }
         }
         return TimingMeasurement.ALL.stream()
@@ -107,7 +108,7 @@ public final class ConformanceCommand implements Callable<Integer> {
     }
 
     private static String formatJson(TimingComparison comparison) {
-        return JsonLine.of(out -> {
+        return JsonLine.format(out -> {
             out.writeStringProperty("type", "conformance");
             out.writeStringProperty("name", comparison.measurement().name());
             out.writeStringProperty("title", comparison.measurement().title());

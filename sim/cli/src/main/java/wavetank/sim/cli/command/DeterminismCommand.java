@@ -120,17 +120,18 @@ public final class DeterminismCommand implements Callable<Integer> {
     static String firstDifference(Path first, Path second) throws IOException {
         try (BufferedReader firstReader = Files.newBufferedReader(first);
                 BufferedReader secondReader = Files.newBufferedReader(second)) {
-            String a = firstReader.readLine();
-            String b = secondReader.readLine();
+            String firstLine = firstReader.readLine();
+            String secondLine = secondReader.readLine();
             int lineNumber = 1;
-            while (a != null && a.equals(b)) {
-                a = firstReader.readLine();
-                b = secondReader.readLine();
+            while (firstLine != null && firstLine.equals(secondLine)) {
+                firstLine = firstReader.readLine();
+                secondLine = secondReader.readLine();
                 lineNumber++;
             }
-            return a == null && b == null
+            return firstLine == null && secondLine == null
                     ? ""
-                    : "traces differ at line " + lineNumber + "\n  " + describeLine(a) + "\n  " + describeLine(b);
+                    : "traces differ at line " + lineNumber + "\n  " + describeLine(firstLine) + "\n  "
+                            + describeLine(secondLine);
         }
     }
 

@@ -92,7 +92,7 @@ public final class ExplainCommand implements Callable<Integer> {
             console.out()
                     .accept(
                             json
-                                    ? JsonLine.of(line -> JsonTreeWriter.writeFields(line, explanation.facts()))
+                                    ? JsonLine.format(line -> JsonTreeWriter.writeFields(line, explanation.facts()))
                                     : explanation.text());
             return ExitCodes.OK;
         } catch (InvalidQuestionException e) {

@@ -94,11 +94,11 @@ public final class NatsCommand implements Callable<Integer> {
             Prompter prompter = console.isInteractive() ? terminal : Prompter.piped(console::readLine);
             CommandIo io = new CommandIo(
                     console.out(), console.err(), prompter, console.width(), console.rows(), console.hasColor());
-            int exit = NatsCli.run(args, io, environment);
+            int exitStatus = NatsCli.run(args, io, environment);
             if (dialer.finishCommand()) {
                 run.runRemaining();
             }
-            return exit == 0 ? ExitCodes.OK : ExitCodes.FAILED;
+            return exitStatus == 0 ? ExitCodes.OK : ExitCodes.FAILED;
         }
     }
 

@@ -29,11 +29,12 @@ final class OptionValues {
         if (name.isEmpty()) {
             return CliStyle.MODERN;
         }
-        List<String> known =
+        List<String> styleNames =
                 Arrays.stream(CliStyle.values()).map(CliStyle::optionName).toList();
         return CliStyle.forName(name)
-                .orElseThrow(() -> new UsageException("unknown style '" + name + "'"
-                        + SpellingSuggester.didYouMean(name, known) + "; expected one of " + String.join(", ", known)));
+                .orElseThrow(() -> new UsageException(
+                        "unknown style '" + name + "'" + SpellingSuggester.didYouMean(name, styleNames)
+                                + "; expected one of " + String.join(", ", styleNames)));
     }
 
     static boolean parseOnOff(String optionValue) {

@@ -73,27 +73,29 @@ public final class ReplayCommand implements Callable<Integer> {
         traceSink.ifPresent(trace -> trace.accept(run.traceHeader()));
         List<String> replayed = new ArrayList<>();
         run.replay(replayed::add, traceSink);
-        int first = 0;
-        while (first < replayed.size()
-                && first < recorded.size()
-                && replayed.get(first).equals(recorded.get(first))) {
-            first++;
+        int firstDifference = 0;
+        while (firstDifference < replayed.size()
+                && firstDifference < recorded.size()
+                && replayed.get(firstDifference).equals(recorded.get(firstDifference))) {
+            firstDifference++;
         }
-        boolean same = first == replayed.size() && first == recorded.size();
+        boolean isIdentical = firstDifference == replayed.size() && firstDifference == recorded.size();
         console.out()
                 .accept(run.file() + " seed " + run.seed() + ": "
-                        + (same ? "matches the recording" : "differs from the recording at line " + (first + 1))
+                        + (isIdentical
+                                ? "matches the recording"
+                                : "differs from the recording at line " + (firstDifference + 1))
                         + "\n");
-        if (!same) {
+        if (!isIdentical) {
             console.out()
-                    .accept("  recorded: " + lineAt(recorded, first) + "\n  replayed: " + lineAt(replayed, first)
-                            + "\n");
+                    .accept("  recorded: " + lineAt(recorded, firstDifference) + "\n  replayed: "
+                            + lineAt(replayed, firstDifference) + "\n");
         }
-        return same ? ExitCodes.OK : ExitCodes.FAILED;
+        return isIdentical ? ExitCodes.OK : ExitCodes.FAILED;
     }
 
-    private static String lineAt(List<String> lines, int number) {
-        return number < lines.size() ? lines.get(number) : "(end of output)";
+    private static String lineAt(List<String> lines, int index) {
+        return index < lines.size() ? lines.get(index) : "(end of output)";
     }
 
     private int replaySession(List<String> recorded, Optional<Consumer<String>> traceSink)

@@ -137,8 +137,8 @@ public final class RunCommand implements Callable<Integer> {
     }
 
     /** Runs the files with default options. */
-    public int run(List<String> files) throws Exception {
-        paths = files;
+    public int run(List<String> scenarioPaths) throws Exception {
+        paths = scenarioPaths;
         return call();
     }
 
@@ -154,7 +154,7 @@ public final class RunCommand implements Callable<Integer> {
                 new GithubReport(report, console, config.toArguments(), json ? console.err() : console.out());
         github = Optional.of(githubReport);
         try {
-            return githubReport.recordingErrors(this::runAll);
+            return githubReport.callAndRecordErrors(this::runAll);
         } finally {
             githubReport.write();
         }
@@ -186,20 +186,26 @@ public final class RunCommand implements Callable<Integer> {
         ScenarioTally scenarioTally =
                 !json && paths.stream().anyMatch(ScenarioFiles::isDirectory) ? new ScenarioTally() : null;
         int status = ExitCodes.OK;
-        try (RunArtifacts files = new RunArtifacts(trace, record, html, metrics, outDirectory);
+        try (RunArtifacts artifacts = new RunArtifacts(trace, record, html, metrics, outDirectory);
                 RunExecutor executor = new RunExecutor(jobs)) {
             List<ScheduledRuns> scheduledRuns = new ArrayList<>();
             for (Scenario scenario : scenarios) {
                 scheduledRuns.add(new ScheduledRuns(
                         scenario,
                         scheduleRuns(
-                                scenario, outputStyle, checkInvariants, end, files, scenarioTally != null, executor)));
+                                scenario,
+                                outputStyle,
+                                checkInvariants,
+                                end,
+                                artifacts,
+                                scenarioTally != null,
+                                executor)));
             }
             for (ScheduledRuns scheduled : scheduledRuns) {
                 status = Math.max(
                         status,
                         RunExecutor.statusOf(
-                                () -> awaitAndReport(scheduled, files, junitReport, scenarioTally), console));
+                                () -> awaitAndReport(scheduled, artifacts, junitReport, scenarioTally), console));
             }
         }
         if (scenarioTally != null) {
@@ -229,12 +235,13 @@ public final class RunCommand implements Callable<Integer> {
             CliStyle outputStyle,
             boolean checkInvariants,
             OptionalLong end,
-            RunArtifacts files,
+            RunArtifacts artifacts,
             boolean failuresOnly,
             RunExecutor executor) {
         boolean sequential =
-                files.hasSharedFile() || jobs == 1 || (!scenario.seeds().isMultiple() && !failuresOnly);
-        String text = files.needsScenarioText() ? ScenarioFiles.selfContainedText(scenario, config.isPresent()) : "";
+                artifacts.hasSharedFile() || jobs == 1 || (!scenario.seeds().isMultiple() && !failuresOnly);
+        String text =
+                artifacts.needsScenarioText() ? ScenarioFiles.selfContainedText(scenario, config.isPresent()) : "";
         List<Callable<RunExecutor.CompletedRun>> runs = new ArrayList<>();
         scenario.seeds().stream().forEach(seed -> {
             RunRecord run = new RunRecord(scenario.file(), text, seed, outputStyle, checkInvariants, end);
@@ -243,7 +250,7 @@ public final class RunCommand implements Callable<Integer> {
                 RunOutput output = failuresOnly
                         ? new FailureOnlyOutput(scenario, outputStyle, out)
                         : createOutput(scenario, outputStyle, out);
-                return files.run(
+                return artifacts.run(
                         scenario, run, findings == null ? output : new CompositeOutput(List.of(output, findings)));
             };
             runs.add(
@@ -255,28 +262,35 @@ public final class RunCommand implements Callable<Integer> {
     }
 
     private int awaitAndReport(
-            ScheduledRuns scheduled, RunArtifacts files, JUnitReport junitReport, @Nullable ScenarioTally scenarioTally)
+            ScheduledRuns scheduled,
+            RunArtifacts artifacts,
+            JUnitReport junitReport,
+            @Nullable ScenarioTally scenarioTally)
             throws Exception {
         return github.isEmpty()
-                ? collectResults(scheduled, files, junitReport, scenarioTally)
-                : github.get().recordingErrors(() -> collectResults(scheduled, files, junitReport, scenarioTally));
+                ? collectResults(scheduled, artifacts, junitReport, scenarioTally)
+                : github.get()
+                        .callAndRecordErrors(() -> collectResults(scheduled, artifacts, junitReport, scenarioTally));
     }
 
     private int collectResults(
-            ScheduledRuns scheduled, RunArtifacts files, JUnitReport junitReport, @Nullable ScenarioTally scenarioTally)
+            ScheduledRuns scheduled,
+            RunArtifacts artifacts,
+            JUnitReport junitReport,
+            @Nullable ScenarioTally scenarioTally)
             throws Exception {
         Scenario scenario = scheduled.scenario();
         SeedTally tally = new SeedTally();
         List<RunResult> results = RunExecutor.awaitAll(scheduled.runs(), tally, completed -> {
             console.out().accept(completed.text());
             junitReport.add(scenario, completed.result());
-            files.onRunCompleted(scenario, completed.result().seed());
+            artifacts.onRunCompleted(scenario, completed.result().seed());
             if (writesOnlyToStdout()
                     && (scenarioTally != null || scenario.seeds().isMultiple())) {
                 console.checkStdoutOpen();
             }
         });
-        for (SeedTally.UnmetQuota unmet : tally.unmet()) {
+        for (SeedTally.UnmetQuota unmet : tally.unmetQuotas()) {
             console.out().accept(json ? SeedTally.toJson(unmet) : unmet.text());
             if (github.isPresent()) {
                 github.get().addUnmet(scenario, unmet);

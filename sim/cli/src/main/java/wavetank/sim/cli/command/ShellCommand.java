@@ -92,12 +92,12 @@ public final class ShellCommand implements Callable<Integer> {
         Scenario scenario = clusterOptions.loadScenario(file, console);
         String text = clusterOptions.scenarioText(file, scenario);
         long runSeed = ClusterOptions.resolveSeed(seed, console, scenario);
-        boolean terminal = console.isInteractive();
+        boolean isInteractive = console.isInteractive();
         RunOutput output = new TextOutput(scenario, Version.text(), outputStyle, false, console.out());
         ShellSession session = new ShellSession(
                 SOURCE, scenario, text, runSeed, outputStyle, output, console.out(), ShellCommand::write);
         session.setPrograms(new SubprocessRunner());
-        return terminal ? runInteractive(session) : runScripted(session);
+        return isInteractive ? runInteractive(session) : runScripted(session);
     }
 
     private static void write(String file, String text) {
@@ -113,12 +113,12 @@ public final class ShellCommand implements Callable<Integer> {
     private int runScripted(ShellSession session) {
         try (BufferedReader lines = new BufferedReader(new InputStreamReader(console.in(), StandardCharsets.UTF_8))) {
             session.setPrompter(new LinePrompter(() -> readLine(lines)));
-            boolean more = true;
+            boolean keepReading = true;
             for (Optional<String> line = readLine(lines);
-                    more && line.isPresent();
-                    line = more ? readLine(lines) : line) {
+                    keepReading && line.isPresent();
+                    line = keepReading ? readLine(lines) : line) {
                 try {
-                    more = session.execute(line.get());
+                    keepReading = session.execute(line.get());
                 } catch (ScenarioException e) {
                     session.markBadInput();
                     console.printError(String.valueOf(e.getMessage()));

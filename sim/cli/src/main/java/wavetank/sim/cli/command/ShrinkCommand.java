@@ -58,7 +58,7 @@ public final class ShrinkCommand implements Callable<Integer> {
     @Option(names = "--jobs", paramLabel = "N", description = "Number of parallel runs (default: one per processor).")
     private int jobs = Runtime.getRuntime().availableProcessors();
 
-    private int attempts;
+    private int trialsStarted;
 
     public ShrinkCommand(CliConsole console) {
         this.console = console;
@@ -106,7 +106,7 @@ public final class ShrinkCommand implements Callable<Integer> {
                     .orElseThrow(() -> new UsageException(
                             file + " does not fail with seed " + seeds.text() + "; nothing to shrink"));
             ScenarioShrinker shrinker = new ScenarioShrinker(
-                    file, failing.seed(), failing.failure(), tests -> findFirstPassing(tests, executor), maxRuns);
+                    file, failing.seed(), failing.failure(), trials -> findFirstReproducing(trials, executor), maxRuns);
             String reduced = "# " + failing.failure().summary() + "\n" + shrinker.shrink(text);
             if (outputFile.isEmpty()) {
                 console.out().accept(reduced);
@@ -132,15 +132,15 @@ public final class ShrinkCommand implements Callable<Integer> {
      * Returns the index of the first trial that reproduces the failure. Trials run in parallel batches, and the result
      * does not depend on the batch size.
      */
-    private OptionalInt findFirstPassing(List<BooleanSupplier> tests, RunExecutor executor) {
-        for (int from = 0; from < tests.size(); from += jobs) {
-            attempts += Math.min(jobs, tests.size() - from);
+    private OptionalInt findFirstReproducing(List<BooleanSupplier> trials, RunExecutor executor) {
+        for (int from = 0; from < trials.size(); from += jobs) {
+            trialsStarted += Math.min(jobs, trials.size() - from);
             if (console.showsProgress()) {
-                console.err().accept("\r" + attempts + " runs");
+                console.err().accept("\r" + trialsStarted + " runs");
             }
             List<Callable<Boolean>> results = new ArrayList<>();
-            for (BooleanSupplier test : tests.subList(from, Math.min(from + jobs, tests.size()))) {
-                results.add(executor.submit(test::getAsBoolean));
+            for (BooleanSupplier trial : trials.subList(from, Math.min(from + jobs, trials.size()))) {
+                results.add(executor.submit(trial::getAsBoolean));
             }
             for (int i = 0; i < results.size(); i++) {
                 if (await(results.get(i))) {
@@ -151,9 +151,9 @@ public final class ShrinkCommand implements Callable<Integer> {
         return OptionalInt.empty();
     }
 
-    private static boolean await(Callable<Boolean> test) {
+    private static boolean await(Callable<Boolean> trial) {
         try {
-            return test.call();
+            return trial.call();
         } catch (RuntimeException e) {
             throw e;
         } catch (Exception e) {

@@ -174,7 +174,7 @@ public final class SweepCommand implements Callable<Integer> {
             console.out().accept(completed.text());
             onRunCompleted(scenario, completed.result());
         });
-        tally.unmet().forEach(unmet -> console.out().accept(json ? SeedTally.toJson(unmet) : unmet.text()));
+        tally.unmetQuotas().forEach(unmet -> console.out().accept(json ? SeedTally.toJson(unmet) : unmet.text()));
         console.out().accept(json ? tally.toJson(scenario.file(), seeds) : tally.text(seeds));
         return tally.status();
     }
@@ -209,7 +209,7 @@ public final class SweepCommand implements Callable<Integer> {
             }
             onRunCompleted(scenario, completed.result());
         });
-        tally.unmet()
+        tally.unmetQuotas()
                 .forEach(unmet -> failures.append(scenario.file()).append('\n').append(unmet.text()));
         console.out().accept(table.row(scenario, results));
         return tally.status();

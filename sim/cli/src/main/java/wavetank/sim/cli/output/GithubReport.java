@@ -50,14 +50,15 @@ public final class GithubReport {
                     .limit(MAX_LISTED_SEEDS)
                     .map(String::valueOf)
                     .collect(Collectors.joining(", "));
-            int more = otherSeeds.size() - MAX_LISTED_SEEDS;
-            String otherSeedsLine =
-                    otherSeeds.isEmpty() ? "" : "\nalso: seeds " + seeds + (more > 0 ? " and " + more + " more" : "");
+            int unlistedSeeds = otherSeeds.size() - MAX_LISTED_SEEDS;
+            String otherSeedsLine = otherSeeds.isEmpty()
+                    ? ""
+                    : "\nalso: seeds " + seeds + (unlistedSeeds > 0 ? " and " + unlistedSeeds + " more" : "");
             return Ascii.truncate(first.text(), MAX_MESSAGE_LENGTH - otherSeedsLine.length(), "…") + otherSeedsLine;
         }
     }
 
-    private final String flags;
+    private final String reproduceFlags;
     private final Consumer<String> out;
     private final String workspace;
     private final String summaryFile;
@@ -68,14 +69,14 @@ public final class GithubReport {
      * Creates an empty report.
      *
      * @param name the value of {@code --report}; only {@code github} is supported
-     * @param flags extra arguments needed to reproduce a run
+     * @param reproduceFlags extra arguments needed to reproduce a run
      * @param out the stream that receives the annotations
      */
-    public GithubReport(String name, CliConsole console, String flags, Consumer<String> out) {
+    public GithubReport(String name, CliConsole console, String reproduceFlags, Consumer<String> out) {
         if (!name.equals(NAME)) {
             throw new UsageException("unknown report '" + name + "': expected " + NAME);
         }
-        this.flags = flags;
+        this.reproduceFlags = reproduceFlags;
         this.out = out;
         this.workspace = console.getenv("GITHUB_WORKSPACE");
         this.summaryFile = console.getenv("GITHUB_STEP_SUMMARY");
@@ -84,13 +85,13 @@ public final class GithubReport {
 
     /** Returns the output that collects a run's findings. Must be called before the run starts. */
     public RunFindings track(Scenario scenario, RunRecord run) {
-        RunFindings findings = new RunFindings(scenario, run, run.reproduceCommand() + flags);
+        RunFindings findings = new RunFindings(scenario, run, run.reproduceCommand() + reproduceFlags);
         runs.add(findings);
         return findings;
     }
 
     /** Runs a task. If it throws a scenario error, records the error as a finding and rethrows it. */
-    public int recordingErrors(Callable<Integer> work) throws Exception {
+    public int callAndRecordErrors(Callable<Integer> work) throws Exception {
         try {
             return work.call();
         } catch (ScenarioException e) {
@@ -102,7 +103,7 @@ public final class GithubReport {
     /** Records an expectation that was met in too few seeds. */
     public void addUnmet(Scenario scenario, SeedTally.UnmetQuota unmet) {
         String text = "actual: " + unmet.actual() + "\nreproduce: ./wavetank run " + ShellWords.quote(scenario.file())
-                + " --seeds " + scenario.seeds().text() + flags;
+                + " --seeds " + scenario.seeds().text() + reproduceFlags;
         scenarioFindings.add(
                 new Finding(Kind.UNMET, scenario.file(), unmet.location(), "UNMET " + unmet.expectation(), text));
     }
@@ -127,10 +128,10 @@ public final class GithubReport {
             run.findings().forEach(finding -> add(problems, finding, run.seed()));
         }
         problems.sort(Comparator.comparing(problem -> problem.first().kind()));
-        Map<String, Integer> seen = new HashMap<>();
+        Map<String, Integer> problemCountByFile = new HashMap<>();
         SortedMap<Integer, List<Problem>> byRank = new TreeMap<>();
         for (Problem problem : problems) {
-            int rank = seen.merge(problem.first().file(), 1, Integer::sum);
+            int rank = problemCountByFile.merge(problem.first().file(), 1, Integer::sum);
             byRank.computeIfAbsent(rank, r -> new ArrayList<>()).add(problem);
         }
         return byRank.values().stream().flatMap(List::stream).toList();

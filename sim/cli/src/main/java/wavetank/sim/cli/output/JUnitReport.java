@@ -62,24 +62,24 @@ public final class JUnitReport {
 
     private static void write(XMLStreamWriter xml, Suite suite) throws XMLStreamException {
         RunResult result = suite.result();
-        long unmet = result.expectations().stream().filter(e -> !e.met()).count();
-        boolean otherFailure = result.verdict() == Verdict.FAIL && unmet == 0;
+        long unmetCount = result.expectations().stream().filter(e -> !e.met()).count();
+        boolean otherFailure = result.verdict() == Verdict.FAIL && unmetCount == 0;
         xml.writeCharacters("\n  ");
         xml.writeStartElement("testsuite");
         xml.writeAttribute("name", suite.scenario().file() + " seed " + result.seed());
         xml.writeAttribute("tests", Integer.toString(result.expectations().size() + 1));
-        xml.writeAttribute("failures", Long.toString(unmet + (otherFailure ? 1 : 0)));
+        xml.writeAttribute("failures", Long.toString(unmetCount + (otherFailure ? 1 : 0)));
         xml.writeAttribute("skipped", result.verdict() == Verdict.INCONCLUSIVE ? "1" : "0");
         xml.writeAttribute("time", formatSeconds(result.virtualMicros()));
-        writeRun(xml, suite, otherFailure);
+        writeRunTestCase(xml, suite, otherFailure);
         for (Outcome outcome : result.expectations()) {
-            writeCase(xml, suite, outcome);
+            writeExpectationTestCase(xml, suite, outcome);
         }
         xml.writeCharacters("\n  ");
         xml.writeEndElement();
     }
 
-    private static void writeRun(XMLStreamWriter xml, Suite suite, boolean failed) throws XMLStreamException {
+    private static void writeRunTestCase(XMLStreamWriter xml, Suite suite, boolean failed) throws XMLStreamException {
         startTestCase(xml, suite, suite.scenario().title());
         if (failed) {
             writeFailure(xml, suite, "the run failed");
@@ -89,7 +89,8 @@ public final class JUnitReport {
         xml.writeEndElement();
     }
 
-    private static void writeCase(XMLStreamWriter xml, Suite suite, Outcome outcome) throws XMLStreamException {
+    private static void writeExpectationTestCase(XMLStreamWriter xml, Suite suite, Outcome outcome)
+            throws XMLStreamException {
         startTestCase(xml, suite, outcome.text());
         if (!outcome.met()) {
             writeFailure(xml, suite, outcome.text() + ": actual " + outcome.description());

@@ -12,7 +12,7 @@ public final class JsonLine {
 
     private JsonLine() {}
 
-    public static String of(Consumer<JsonGenerator> fieldWriter) {
+    public static String format(Consumer<JsonGenerator> fieldWriter) {
         StringWriter text = new StringWriter();
         try (JsonGenerator generator = FACTORY.createGenerator(ObjectWriteContext.empty(), text)) {
             generator.writeStartObject();

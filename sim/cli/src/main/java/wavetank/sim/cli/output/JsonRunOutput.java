@@ -30,7 +30,7 @@ public final class JsonRunOutput implements RunOutput {
     }
 
     private void writeLine(String type, Consumer<JsonGenerator> fieldWriter) {
-        out.accept(JsonLine.of(line -> {
+        out.accept(JsonLine.format(line -> {
             line.writeStringProperty("type", type);
             fieldWriter.accept(line);
         }));

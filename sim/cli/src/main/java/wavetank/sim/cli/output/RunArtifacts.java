@@ -25,15 +25,15 @@ public final class RunArtifacts implements AutoCloseable {
     private final @Nullable TextFileWriter record;
     private final @Nullable TextFileWriter html;
     private final @Nullable TextFileWriter metrics;
-    private final String out;
+    private final String outDirectory;
 
     /** Opens the files. An empty name disables that output. */
-    public RunArtifacts(String trace, String record, String html, String metrics, String out) {
+    public RunArtifacts(String trace, String record, String html, String metrics, String outDirectory) {
         this.trace = trace.isEmpty() ? null : new TextFileWriter(trace);
         this.record = record.isEmpty() ? null : new TextFileWriter(record);
         this.html = html.isEmpty() ? null : new TextFileWriter(html);
         this.metrics = metrics.isEmpty() ? null : new TextFileWriter(metrics);
-        this.out = out;
+        this.outDirectory = outDirectory;
     }
 
     /** Returns whether all runs write to a common file and must therefore run sequentially. */
@@ -43,7 +43,7 @@ public final class RunArtifacts implements AutoCloseable {
 
     /** Returns whether any output embeds the scenario's source text. */
     public boolean needsScenarioText() {
-        return record != null || !out.isEmpty();
+        return record != null || !outDirectory.isEmpty();
     }
 
     /** Runs a scenario, sending its events to {@code consoleOutput} and to the requested files. */
@@ -64,7 +64,8 @@ public final class RunArtifacts implements AutoCloseable {
         if (metrics != null) {
             exporters.add(new OpenMetricsExporter(metrics::append));
         }
-        try (ResultDirectory directory = out.isEmpty() ? null : new ResultDirectory(out, scenario, run)) {
+        try (ResultDirectory directory =
+                outDirectory.isEmpty() ? null : new ResultDirectory(outDirectory, scenario, run)) {
             if (directory != null) {
                 outputs.add(directory.output());
                 traces.add(directory.trace());
@@ -76,7 +77,7 @@ public final class RunArtifacts implements AutoCloseable {
                     run.seed(),
                     run.style(),
                     outputs.size() == 1 ? consoleOutput : new CompositeOutput(outputs),
-                    run.checks());
+                    run.checkInvariants());
             if (!traces.isEmpty()) {
                 scenarioRun.trace(text -> traces.forEach(sink -> sink.accept(text)));
             }
@@ -87,8 +88,8 @@ public final class RunArtifacts implements AutoCloseable {
 
     /** Updates the {@code latest} link. Must be called in run order. */
     public void onRunCompleted(Scenario scenario, long seed) {
-        if (!out.isEmpty()) {
-            ResultDirectory.linkLatest(out, scenario, seed);
+        if (!outDirectory.isEmpty()) {
+            ResultDirectory.linkLatest(outDirectory, scenario, seed);
         }
     }
 

@@ -27,10 +27,11 @@ import wavetank.sim.scenario.text.ShellWords;
  *
  * @param file the scenario's file name
  * @param text the scenario's source text
- * @param checks whether invariants are checked
+ * @param checkInvariants whether invariants are checked
  * @param until the stop time in virtual µs from the start of the timeline, if any
  */
-public record RunRecord(String file, String text, long seed, CliStyle style, boolean checks, OptionalLong until) {
+public record RunRecord(
+        String file, String text, long seed, CliStyle style, boolean checkInvariants, OptionalLong until) {
     private static final String TYPE = "run";
     private static final JsonFactory FACTORY = new JsonFactory();
 
@@ -41,7 +42,7 @@ public record RunRecord(String file, String text, long seed, CliStyle style, boo
 
     /** Returns the command line that reproduces the run. */
     String reproduceCommand() {
-        return "./wavetank run " + ShellWords.quote(file) + " --seed " + seed + (checks ? "" : " --checks off")
+        return "./wavetank run " + ShellWords.quote(file) + " --seed " + seed + (checkInvariants ? "" : " --checks off")
                 + (until.isPresent() ? " --until " + DurationFormat.format(until.getAsLong()) : "");
     }
 
@@ -52,12 +53,12 @@ public record RunRecord(String file, String text, long seed, CliStyle style, boo
     }
 
     private String header() {
-        String header = JsonLine.of(line -> {
+        String header = JsonLine.format(line -> {
             line.writeStringProperty("type", TYPE);
             line.writeStringProperty("file", file);
             line.writeNumberProperty("seed", seed);
             line.writeStringProperty("style", style.optionName());
-            line.writeBooleanProperty("checks", checks);
+            line.writeBooleanProperty("checks", checkInvariants);
             if (until.isPresent()) {
                 line.writeNumberProperty("until_us", until.getAsLong());
             }
@@ -127,7 +128,7 @@ public record RunRecord(String file, String text, long seed, CliStyle style, boo
      */
     public void replay(Consumer<String> lines, Optional<Consumer<String>> trace) {
         Scenario scenario = scenario();
-        ScenarioRun run = new ScenarioRun(scenario, seed, style, recorder(scenario, lines), checks);
+        ScenarioRun run = new ScenarioRun(scenario, seed, style, recorder(scenario, lines), checkInvariants);
         trace.ifPresent(run::trace);
         run.run(until);
     }

@@ -14,7 +14,7 @@ public final class ScenarioTally {
     private int inconclusive;
 
     /** Counts a scenario and returns its result line. {@code lastResult} is the result of its last seed. */
-    public String add(Scenario scenario, SeedTally seeds, RunResult last) {
+    public String add(Scenario scenario, SeedTally seeds, RunResult lastResult) {
         String verdict =
                 switch (seeds.status()) {
                     case ExitCodes.OK -> {
@@ -35,10 +35,10 @@ public final class ScenarioTally {
                 : String.format(
                         Locale.ROOT,
                         "seed=%d virtual=%s acked=%s lost=%s",
-                        last.seed(),
-                        DurationFormat.format(last.virtualMicros()),
-                        Numbers.formatGrouped(last.acked()),
-                        Numbers.formatGrouped(last.lost()));
+                        lastResult.seed(),
+                        DurationFormat.format(lastResult.virtualMicros()),
+                        Numbers.formatGrouped(lastResult.acked()),
+                        Numbers.formatGrouped(lastResult.lost()));
         return verdict + " " + scenario.file() + " " + details + "\n";
     }
 

@@ -13,17 +13,17 @@ public final class SeedTally {
     /** The counts for an expectation that must be met in a percentage of the seeds. */
     private static final class SeedQuota {
         final SourceLocation location;
-        final double percent;
-        int met;
+        final double requiredPercent;
+        int metRuns;
         int runs;
 
-        SeedQuota(SourceLocation location, double percent) {
+        SeedQuota(SourceLocation location, double requiredPercent) {
             this.location = location;
-            this.percent = percent;
+            this.requiredPercent = requiredPercent;
         }
 
         boolean isMet() {
-            return met * 100.0 >= percent * runs;
+            return metRuns * 100.0 >= requiredPercent * runs;
         }
     }
 
@@ -50,17 +50,17 @@ public final class SeedTally {
                 SeedQuota quota =
                         quotas.computeIfAbsent(outcome.text(), t -> new SeedQuota(outcome.location(), percent));
                 quota.runs++;
-                quota.met += outcome.met() ? 1 : 0;
+                quota.metRuns += outcome.met() ? 1 : 0;
             });
         }
     }
 
     /** Returns the expectations that were met in too few seeds. */
-    public List<UnmetQuota> unmet() {
+    public List<UnmetQuota> unmetQuotas() {
         List<UnmetQuota> unmet = new ArrayList<>();
         quotas.forEach((text, quota) -> {
             if (!quota.isMet()) {
-                unmet.add(new UnmetQuota(quota.location, text, "in " + quota.met + " of " + quota.runs));
+                unmet.add(new UnmetQuota(quota.location, text, "in " + quota.metRuns + " of " + quota.runs));
             }
         });
         return unmet;
@@ -71,7 +71,7 @@ public final class SeedTally {
         if (inconclusive > 0) {
             return ExitCodes.INCONCLUSIVE;
         }
-        return failed > 0 || !unmet().isEmpty() ? ExitCodes.FAILED : ExitCodes.OK;
+        return failed > 0 || !unmetQuotas().isEmpty() ? ExitCodes.FAILED : ExitCodes.OK;
     }
 
     public String text(String seeds) {
@@ -79,7 +79,7 @@ public final class SeedTally {
     }
 
     public String toJson(String file, String seeds) {
-        return JsonLine.of(line -> {
+        return JsonLine.format(line -> {
             line.writeStringProperty("type", "seeds");
             line.writeStringProperty("file", file);
             line.writeStringProperty("seeds", seeds);
@@ -90,7 +90,7 @@ public final class SeedTally {
     }
 
     public static String toJson(UnmetQuota unmet) {
-        return JsonLine.of(line -> {
+        return JsonLine.format(line -> {
             line.writeStringProperty("type", "unmet");
             line.writeStringProperty("text", unmet.expectation());
             line.writeStringProperty("actual", unmet.actual());

@@ -16,16 +16,17 @@ public final class SweepTable {
     /** The invariants that indicate that servers disagree on stream contents or assignments. */
     private static final Set<Invariant> DIVERGENCE_INVARIANTS = Set.of(Invariant.D5, Invariant.M1);
 
-    private final int width;
+    private final int titleWidth;
 
     public SweepTable(List<Scenario> scenarios) {
-        this.width = scenarios.stream().mapToInt(s -> s.title().length()).max().orElse(0);
+        this.titleWidth =
+                scenarios.stream().mapToInt(s -> s.title().length()).max().orElse(0);
     }
 
     public String header() {
         return formatLine("scenario", "server", "runs", "acked", "runs with loss", "max lost", "divergent", "failed")
                 + formatLine(
-                        "-".repeat(width),
+                        "-".repeat(titleWidth),
                         "-".repeat(8),
                         "----",
                         "-".repeat(9),
@@ -65,7 +66,7 @@ public final class SweepTable {
             String maxLost,
             String divergentRuns,
             String failed) {
-        String format = "%-" + width + "s  %-8s  %4s  %9s  %14s  %9s  %11s  %6s%n";
+        String format = "%-" + titleWidth + "s  %-8s  %4s  %9s  %14s  %9s  %11s  %6s%n";
         return String.format(Locale.ROOT, format, title, server, runs, acked, lossyRuns, maxLost, divergentRuns, failed)
                 .replace(System.lineSeparator(), "\n");
     }

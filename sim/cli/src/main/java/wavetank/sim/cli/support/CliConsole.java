@@ -18,7 +18,7 @@ import java.util.function.Consumer;
  * @param out stdout
  * @param err stderr
  * @param environment the environment variables
- * @param terminal contains {@code i}, {@code o} and {@code e} if stdin, stdout and stderr, respectively, are
+ * @param terminalStreams contains {@code i}, {@code o} and {@code e} if stdin, stdout and stderr, respectively, are
  *     terminals
  * @param columns terminal width reported by the start script; 0 if unknown
  * @param rows terminal height; 0 if unknown
@@ -29,7 +29,7 @@ public record CliConsole(
         Consumer<String> out,
         Consumer<String> err,
         SortedMap<String, String> environment,
-        String terminal,
+        String terminalStreams,
         int columns,
         int rows,
         InputStream in,
@@ -47,7 +47,7 @@ public record CliConsole(
 
     /** Returns a copy with a different stdin. */
     public CliConsole withStdin(InputStream stdin) {
-        return new CliConsole(out, err, environment, terminal, columns, rows, stdin, stdoutClosed);
+        return new CliConsole(out, err, environment, terminalStreams, columns, rows, stdin, stdoutClosed);
     }
 
     /**
@@ -63,17 +63,17 @@ public record CliConsole(
 
     /** Returns whether output may use ANSI colors. */
     public boolean hasColor() {
-        return terminal.contains("o") && !environment.containsKey("NO_COLOR");
+        return terminalStreams.contains("o") && !environment.containsKey("NO_COLOR");
     }
 
     /** Returns whether both stdin and stdout are terminals. */
     public boolean isInteractive() {
-        return terminal.contains("i") && terminal.contains("o");
+        return terminalStreams.contains("i") && terminalStreams.contains("o");
     }
 
     /** Returns whether to show progress, which requires stderr to be a terminal outside CI. */
     public boolean showsProgress() {
-        return terminal.contains("e") && !getenv("CI").equals("true");
+        return terminalStreams.contains("e") && !getenv("CI").equals("true");
     }
 
     /**
@@ -81,7 +81,7 @@ public record CliConsole(
      * stdout is not a terminal.
      */
     public int width() {
-        if (!terminal.contains("o")) {
+        if (!terminalStreams.contains("o")) {
             return 0;
         }
         return columns > 0 ? columns : parseDimension(getenv("COLUMNS"));

@@ -53,26 +53,26 @@ public final class LazyTerminalPrompter implements Prompter, AutoCloseable {
     }
 
     private Prompter delegate() throws AbortedException {
-        Terminal open = terminal;
-        if (open == null) {
+        Terminal openTerminal = terminal;
+        if (openTerminal == null) {
             try {
-                open = TerminalBuilder.builder().system(true).build();
+                openTerminal = TerminalBuilder.builder().system(true).build();
             } catch (IOException e) {
                 throw new AbortedException("cannot read from the terminal");
             }
-            terminal = open;
+            terminal = openTerminal;
         }
-        TerminalPrompter prompter = new TerminalPrompter(open, color);
+        TerminalPrompter prompter = new TerminalPrompter(openTerminal, color);
         prompter.setTheme(theme);
         return prompter;
     }
 
     @Override
     public void close() {
-        Terminal open = terminal;
-        if (open != null) {
+        Terminal openTerminal = terminal;
+        if (openTerminal != null) {
             try {
-                open.close();
+                openTerminal.close();
             } catch (IOException e) {
                 // The process is about to exit, which releases the terminal anyway.
             }

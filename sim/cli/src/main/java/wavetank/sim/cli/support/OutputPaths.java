@@ -26,7 +26,7 @@ public final class OutputPaths {
             used.add(canonicalPath(name));
         }
         for (String name : outputs) {
-            if (!name.isEmpty() && !isDevice(name) && !used.add(canonicalPath(name))) {
+            if (!name.isEmpty() && !isSpecialFile(name) && !used.add(canonicalPath(name))) {
                 throw new UsageException(
                         name + ": cannot be written: already used as an input or output of this command");
             }
@@ -34,7 +34,7 @@ public final class OutputPaths {
     }
 
     /** Returns whether the path is a special file such as {@code /dev/null}, which several outputs may share. */
-    private static boolean isDevice(String name) {
+    private static boolean isSpecialFile(String name) {
         Path path = canonicalPath(name);
         return Files.exists(path) && !Files.isRegularFile(path);
     }

@@ -21,7 +21,7 @@ import wavetank.sim.cli.support.ExitCodes;
 
 /** Tests of the files that runs write and of the commands that read them. */
 final class OutputFilesTest {
-    private static final String KILL =
+    private static final String KILL_SCENARIO =
             """
             scenario: The leader is killed
             servers: 3
@@ -31,7 +31,8 @@ final class OutputFilesTest {
             expect: ['ORDERS leader changed: 1']
             """;
 
-    private static final String IN_USE = ": cannot be written: already used as an input or output of this command\n";
+    private static final String PATH_IN_USE_ERROR =
+            ": cannot be written: already used as an input or output of this command\n";
 
     @TempDir
     @SuppressWarnings("NullAway.Init")
@@ -41,7 +42,8 @@ final class OutputFilesTest {
 
     @BeforeEach
     void setUp() throws IOException {
-        scenario = Files.writeString(directory.resolve("kill.yaml"), KILL).toString();
+        scenario =
+                Files.writeString(directory.resolve("kill.yaml"), KILL_SCENARIO).toString();
     }
 
     private String pathOf(String name) {
@@ -65,8 +67,9 @@ final class OutputFilesTest {
         Path link = Files.createSymbolicLink(directory.resolve("link"), Path.of(scenario));
         for (String name : List.of(scenario, pathOf("nowhere/../kill.yaml"), link.toString())) {
             CliResult result = CliResult.run("run", scenario, flag, name);
-            assertThat(result).isEqualTo(new CliResult(ExitCodes.BAD_INPUT, "", "wavetank: " + name + IN_USE));
-            assertThat(Files.readString(Path.of(scenario))).isEqualTo(KILL);
+            assertThat(result)
+                    .isEqualTo(new CliResult(ExitCodes.BAD_INPUT, "", "wavetank: " + name + PATH_IN_USE_ERROR));
+            assertThat(Files.readString(Path.of(scenario))).isEqualTo(KILL_SCENARIO);
         }
     }
 
@@ -76,7 +79,7 @@ final class OutputFilesTest {
         new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor();
         CompletableFuture<Void> written = CompletableFuture.runAsync(() -> {
             try {
-                Files.writeString(pipe, KILL);
+                Files.writeString(pipe, KILL_SCENARIO);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
@@ -95,7 +98,7 @@ final class OutputFilesTest {
     void outputPathsMustBeDistinct() {
         assertThat(CliResult.run("run", scenario, "--trace", pathOf("out"), "--html", pathOf("out"))
                         .err())
-                .isEqualTo("wavetank: " + pathOf("out") + IN_USE);
+                .isEqualTo("wavetank: " + pathOf("out") + PATH_IN_USE_ERROR);
         assertThat(CliResult.run("run", scenario, "--quiet", "--trace", "/dev/null", "--html", "/dev/null")
                         .err())
                 .isEmpty();
@@ -107,14 +110,14 @@ final class OutputFilesTest {
         String record = Files.readString(Path.of(pathOf("record")));
         assertThat(CliResult.run("replay", pathOf("record"), "--trace", pathOf("record"))
                         .err())
-                .isEqualTo("wavetank: " + pathOf("record") + IN_USE);
+                .isEqualTo("wavetank: " + pathOf("record") + PATH_IN_USE_ERROR);
         assertThat(Files.readString(Path.of(pathOf("record")))).isEqualTo(record);
     }
 
     @Test
     void rejectsScenariosThatShareAResultDirectory() throws IOException {
         Path other = Files.createDirectory(directory.resolve("other")).resolve("kill.yaml");
-        Files.writeString(other, KILL);
+        Files.writeString(other, KILL_SCENARIO);
         for (String command : List.of("run", "sweep")) {
             CliResult result =
                     CliResult.run(command, scenario, other.toString(), "--seeds", "1..2", "--out", pathOf("results"));
@@ -180,7 +183,7 @@ final class OutputFilesTest {
         CliResult printed = CliResult.run("run", scenario, "--out", pathOf("b"));
         Path run = Path.of(pathOf("b")).resolve("kill-1");
         assertThat(run.resolve("result.txt")).hasContent(printed.out());
-        assertThat(run.resolve("scenario.yaml")).hasContent(KILL);
+        assertThat(run.resolve("scenario.yaml")).hasContent(KILL_SCENARIO);
         assertThat(run.resolve("result.json")).content().startsWith("{\"type\":\"result\",\"result\":\"pass\"");
         try (Stream<Path> files = Files.list(run)) {
             assertThat(files).hasSize(8).allSatisfy(file -> assertThat(file)
@@ -193,9 +196,10 @@ final class OutputFilesTest {
     }
 
     @Test
-    void aSweepKeepsRunsThatDoNotPass() throws IOException {
-        String seedDependent =
-                KILL.replace("leader changed: 1", "leader is n1").replace("kill: leader of ORDERS", "kill: n2");
+    void sweepSavesOnlyRunsThatDoNotPass() throws IOException {
+        String seedDependent = KILL_SCENARIO
+                .replace("leader changed: 1", "leader is n1")
+                .replace("kill: leader of ORDERS", "kill: n2");
         Files.writeString(Path.of(scenario), seedDependent);
         String lines = CliResult.run("sweep", scenario, "--seeds", "1..6", "--out", pathOf("kept"))
                 .out();

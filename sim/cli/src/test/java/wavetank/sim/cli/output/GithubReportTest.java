@@ -28,7 +28,7 @@ import wavetank.sim.scenario.file.ScenarioReader;
 
 /** Tests of {@code run --report github}. */
 final class GithubReportTest {
-    private static final String KILL =
+    private static final String KILL_SCENARIO =
             """
             scenario: The leader is killed
             servers: 3
@@ -46,13 +46,13 @@ final class GithubReportTest {
     @SuppressWarnings("NullAway.Init")
     Path directory;
 
-    private final SortedMap<String, String> variables = new TreeMap<>();
+    private final SortedMap<String, String> environment = new TreeMap<>();
 
     @BeforeEach
     void setUp() throws IOException {
-        Files.writeString(directory.resolve("kill.yaml"), KILL);
-        variables.put("GITHUB_WORKSPACE", directory.toString());
-        variables.put("GITHUB_STEP_SUMMARY", summary().toString());
+        Files.writeString(directory.resolve("kill.yaml"), KILL_SCENARIO);
+        environment.put("GITHUB_WORKSPACE", directory.toString());
+        environment.put("GITHUB_STEP_SUMMARY", summary().toString());
     }
 
     private Path summary() {
@@ -66,7 +66,7 @@ final class GithubReportTest {
         words[1] = directory.resolve(file).toString();
         words[2] = "--report";
         words[3] = "github";
-        return CliResult.runWithEnvironment(variables, words);
+        return CliResult.runWithEnvironment(environment, words);
     }
 
     private static String annotations(String text) {
@@ -103,19 +103,22 @@ final class GithubReportTest {
 
     @Test
     void annotatesScenarioErrorAtItsLocation() throws IOException {
-        Files.writeString(directory.resolve("kill.yaml"), KILL.replace("run for", "run, for"));
+        Files.writeString(directory.resolve("kill.yaml"), KILL_SCENARIO.replace("run for", "run, for"));
         CliResult run = run("kill.yaml");
         assertThat(run.status()).isEqualTo(ExitCodes.BAD_INPUT);
         assertThat(run.out()).startsWith("::error file=kill.yaml,line=7,col=1,title=ERROR::unknown key 'run, for'");
     }
 
     @Test
-    void aFileWithManyFindingsLeavesRoomForTheOthers() throws IOException {
-        StringBuilder many = new StringBuilder(KILL);
+    void fileWithManyFindingsDoesNotUseAllAnnotations() throws IOException {
+        StringBuilder scenarioWithManyFailures = new StringBuilder(KILL_SCENARIO);
         for (int i = 3; i < 15; i++) {
-            many.append("  - 'ORDERS leader changed: ").append(i).append("'\n");
+            scenarioWithManyFailures
+                    .append("  - 'ORDERS leader changed: ")
+                    .append(i)
+                    .append("'\n");
         }
-        Files.writeString(directory.resolve("a.yaml"), many);
+        Files.writeString(directory.resolve("a.yaml"), scenarioWithManyFailures);
         String annotations = annotations(run("").out());
         assertThat(annotations.lines()).hasSize(10);
         assertThat(annotations.lines().limit(3).map(line -> line.replaceFirst(",line.*", "")))
@@ -146,8 +149,8 @@ final class GithubReportTest {
         StringBuilder out = new StringBuilder();
         GithubReport report = new GithubReport(
                 "github", CliConsole.piped(out::append, out::append, new TreeMap<>()), "", out::append);
-        Scenario scenario = ScenarioReader.read("kill.yaml", KILL);
-        RunRecord run = new RunRecord("kill.yaml", KILL, 7, CliStyle.MODERN, true, OptionalLong.of(9_000_000));
+        Scenario scenario = ScenarioReader.read("kill.yaml", KILL_SCENARIO);
+        RunRecord run = new RunRecord("kill.yaml", KILL_SCENARIO, 7, CliStyle.MODERN, true, OptionalLong.of(9_000_000));
         RunFindings findings = report.track(scenario, run);
         findings.onExpectationFailed(
                 5_000_000,

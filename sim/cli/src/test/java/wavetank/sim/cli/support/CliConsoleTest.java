@@ -17,11 +17,11 @@ import wavetank.sim.cli.WavetankCli;
 
 /** Tests of terminal width detection and of a closed stdout. */
 final class CliConsoleTest {
-    private static CliConsole console(String terminal, int columns, String variable) {
+    private static CliConsole console(String terminal, int columns, String columnsVariable) {
         return new CliConsole(
                 text -> {},
                 text -> {},
-                new TreeMap<>(Map.of("COLUMNS", variable)),
+                new TreeMap<>(Map.of("COLUMNS", columnsVariable)),
                 terminal,
                 columns,
                 0,

@@ -17,14 +17,14 @@ final class ApplyTracker {
     private @Nullable EntryBatch entries;
 
     /** Index at which the next search starts, since responses are sent in entry order. */
-    private int next;
+    private int searchStart;
 
     void begin(RaftView view, long index, EntryBatch batch, StateMachine replica) {
         assert index <= view.commit() : index + " > " + view.commit();
         server = view.self();
         stateMachine = replica;
         entries = batch;
-        next = 0;
+        searchStart = 0;
     }
 
     /**
@@ -45,9 +45,9 @@ final class ApplyTracker {
             return false;
         }
         for (int i = 0; i < batch.entryCount(); i++) {
-            int index = (next + i) % batch.entryCount();
+            int index = (searchStart + i) % batch.entryCount();
             if (batch.entry(index) instanceof Operation command && matcher.test(command)) {
-                next = index;
+                searchStart = index;
                 return true;
             }
         }

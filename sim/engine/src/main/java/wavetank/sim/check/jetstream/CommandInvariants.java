@@ -14,12 +14,12 @@ import wavetank.sim.cluster.client.SimClient;
  * never reached.
  */
 final class CommandInvariants implements ClusterObserver {
-    private static final String API = "$JS.API.";
+    private static final String API_PREFIX = "$JS.API.";
 
     /** Requests with these prefixes are sent once per message and are not counted. */
-    private static final String NEXT = "$JS.API.CONSUMER.MSG.NEXT.";
+    private static final String PULL_PREFIX = "$JS.API.CONSUMER.MSG.NEXT.";
 
-    private static final String DIRECT = "$JS.API.DIRECT.GET.";
+    private static final String DIRECT_GET_PREFIX = "$JS.API.DIRECT.GET.";
 
     /** About 17 minutes at the CLI's polling interval of 500 ms. */
     private static final int MAX_REPEATED_REQUESTS = 2_000;
@@ -29,7 +29,7 @@ final class CommandInvariants implements ClusterObserver {
     /** Number of requests per subject on the current command's connection. */
     private final Object2IntOpenHashMap<String> requestCounts = new Object2IntOpenHashMap<>();
 
-    private long connection;
+    private long currentClientId;
 
     CommandInvariants(AssetViolationReporter reporter) {
         this.reporter = reporter;
@@ -37,20 +37,20 @@ final class CommandInvariants implements ClusterObserver {
 
     @Override
     public void onRequest(long now, SimClient client, long request, String subject, Headers headers, Payload payload) {
-        if (!client.isExternal()
-                || !subject.startsWith(API)
-                || subject.startsWith(NEXT)
-                || subject.startsWith(DIRECT)) {
+        if (!client.identifiesLibrary()
+                || !subject.startsWith(API_PREFIX)
+                || subject.startsWith(PULL_PREFIX)
+                || subject.startsWith(DIRECT_GET_PREFIX)) {
             return;
         }
-        if (client.id() != connection) {
-            connection = client.id();
+        if (client.id() != currentClientId) {
+            currentClientId = client.id();
             requestCounts.clear();
         }
         if (requestCounts.addTo(subject, 1) == MAX_REPEATED_REQUESTS) {
             reporter.report(
                     Invariant.L5,
-                    MetaInvariants.GROUP,
+                    MetaInvariants.META_GROUP,
                     List.of(),
                     client.server(),
                     "the command ends within " + MAX_REPEATED_REQUESTS + " requests to " + subject,

@@ -13,7 +13,7 @@ import wavetank.core.raft.log.Operation;
 final class ConsumerHistory {
     final Instant created;
     private final LongOpenHashSet delivered = new LongOpenHashSet();
-    private final LongOpenHashSet settled = new LongOpenHashSet();
+    private final LongOpenHashSet ackedOrExhausted = new LongOpenHashSet();
 
     /** All sequences up to this one are acknowledged cumulatively. */
     private long ackedUpTo;
@@ -25,7 +25,7 @@ final class ConsumerHistory {
     private long lastIndex;
 
     /** Whether part of the consumer's history was not observed in any log. */
-    private boolean partial;
+    private boolean hasUnobservedEntries;
 
     /** Whether the consumer has run unreplicated, in which case its acknowledgments bypass the log. */
     private boolean unreplicated;
@@ -34,10 +34,10 @@ final class ConsumerHistory {
      * The highest term in which the leader's ack floors were checked. The next two fields hold those floors, as a
      * stream sequence and as a consumer sequence.
      */
-    long term = -1;
+    long lastCheckedTerm = -1;
 
-    long floorStream;
-    long floorConsumer;
+    long streamAckFloor;
+    long consumerAckFloor;
 
     ConsumerHistory(Instant created) {
         this.created = created;
@@ -56,20 +56,20 @@ final class ConsumerHistory {
      */
     void onApplying(String group, long index, EntryBatch entries, ConsumerConfig config) {
         if (!group.equals(groupName)) {
-            partial |= !groupName.isEmpty() || index > 1;
+            hasUnobservedEntries |= !groupName.isEmpty() || index > 1;
             groupName = group;
             lastIndex = index - 1;
         }
         if (index <= lastIndex) {
             return;
         }
-        partial |= index > lastIndex + 1;
+        hasUnobservedEntries |= index > lastIndex + 1;
         lastIndex = index;
         for (int i = 0; i < entries.entryCount(); i++) {
             if (entries.entry(i) instanceof Operation operation) {
                 record((ConsumerOp) operation, config);
             }
-            partial |= entries.entry(i) instanceof Entry.Snapshot;
+            hasUnobservedEntries |= entries.entry(i) instanceof Entry.Snapshot;
         }
     }
 
@@ -83,10 +83,10 @@ final class ConsumerHistory {
         if (operation instanceof ConsumerOp.Delivered op) {
             delivered.add(op.streamSeq());
             if (config.maxDeliver() > 0 && op.count() > config.maxDeliver()) {
-                settled.add(op.streamSeq());
+                ackedOrExhausted.add(op.streamSeq());
             }
         } else if (operation instanceof ConsumerOp.Ack ack) {
-            settled.add(ack.streamSeq());
+            ackedOrExhausted.add(ack.streamSeq());
             if (config.ackPolicy().isCumulative()) {
                 ackedUpTo = Math.max(ackedUpTo, ack.streamSeq());
             }
@@ -94,11 +94,11 @@ final class ConsumerHistory {
             skippedUpTo = Math.max(skippedUpTo, skip.nextSeq() - 1);
         } else if (operation instanceof ConsumerOp.Reset reset) {
             delivered.clear();
-            settled.clear();
+            ackedOrExhausted.clear();
             ackedUpTo = 0;
             skippedUpTo = reset.nextSeq() - 1;
-            floorStream = 0;
-            floorConsumer = 0;
+            streamAckFloor = 0;
+            consumerAckFloor = 0;
         }
     }
 
@@ -106,13 +106,13 @@ final class ConsumerHistory {
      * Returns whether all deliveries are known: the consumer had a single log, optionally followed by unreplicated
      * operation.
      */
-    boolean isComplete() {
-        return !partial && !groupName.isEmpty();
+    boolean hasAllDeliveries() {
+        return !hasUnobservedEntries && !groupName.isEmpty();
     }
 
     /** Returns whether all deliveries and all acknowledgments are known. */
     boolean hasAllAcks() {
-        return isComplete() && !unreplicated;
+        return hasAllDeliveries() && !unreplicated;
     }
 
     /** Returns whether the message is after the consumer's start and was never delivered. */
@@ -122,6 +122,6 @@ final class ConsumerHistory {
 
     /** Returns whether the message was delivered and is neither acknowledged nor past its delivery limit. */
     boolean isPending(long streamSeq) {
-        return delivered.contains(streamSeq) && streamSeq > ackedUpTo && !settled.contains(streamSeq);
+        return delivered.contains(streamSeq) && streamSeq > ackedUpTo && !ackedOrExhausted.contains(streamSeq);
     }
 }

@@ -55,7 +55,7 @@ final class ConsumerInvariants implements ClusterObserver {
             long now, String group, RaftView view, long index, EntryBatch entries, StateMachine stateMachine) {
         if (stateMachine instanceof ConsumerNode node) {
             history(view.self(), node).onApplying(group, index, entries, node.config());
-        } else if (group.equals(MetaInvariants.GROUP) && index > metaIndex) {
+        } else if (group.equals(MetaInvariants.META_GROUP) && index > metaIndex) {
             metaIndex = index;
             entries.forEachOperation(this::onMetaOperation);
         }
@@ -100,24 +100,24 @@ final class ConsumerInvariants implements ClusterObserver {
         }
         ConsumerHistory history = history(view.self(), node);
         ConsumerState state = node.state();
-        if (view.term() >= history.term) {
-            history.term = view.term();
+        if (view.term() >= history.lastCheckedTerm) {
+            history.lastCheckedTerm = view.term();
             boolean hasRegressed =
-                    state.floorStream() < history.floorStream || state.floorConsumer() < history.floorConsumer;
+                    state.floorStream() < history.streamAckFloor || state.floorConsumer() < history.consumerAckFloor;
             if (hasRegressed
                     && !(streams.hasRemovals(node.account(), node.stream())
-                            && isSettledUpTo(state, history.floorStream))) {
+                            && isFullyAckedUpTo(state, history.streamAckFloor))) {
                 report(
                         Invariant.C1,
                         group,
                         node,
                         view.self(),
-                        "an ack floor of at least " + history.floorStream + " (consumer sequence "
-                                + history.floorConsumer + ")",
+                        "an ack floor of at least " + history.streamAckFloor + " (consumer sequence "
+                                + history.consumerAckFloor + ")",
                         "ack floor " + state.floorStream() + " (consumer sequence " + state.floorConsumer() + ")");
             }
-            history.floorStream = state.floorStream();
-            history.floorConsumer = state.floorConsumer();
+            history.streamAckFloor = state.floorStream();
+            history.consumerAckFloor = state.floorConsumer();
         }
         checkBounds(group, view.self(), node);
     }
@@ -126,7 +126,7 @@ final class ConsumerInvariants implements ClusterObserver {
      * Returns whether no message up to the given sequence can be redelivered. A purge advances only the leader's floor,
      * so the next leader may have a lower floor even though it knows all acknowledgments.
      */
-    private static boolean isSettledUpTo(ConsumerState state, long upTo) {
+    private static boolean isFullyAckedUpTo(ConsumerState state, long upTo) {
         return state.deliveredStream() >= upTo
                 && state.pending()
                         .subMap(Math.min(state.floorStream(), upTo) + 1, upTo + 1)
@@ -139,11 +139,11 @@ final class ConsumerInvariants implements ClusterObserver {
         boolean floorsInBounds =
                 state.floorStream() <= state.deliveredStream() && state.floorConsumer() <= state.deliveredConsumer();
         StreamNode stream = stream(server, node);
-        boolean deliveredIsStored = stream == null
+        boolean deliveredInBounds = stream == null
                 || state.deliveredConsumer() == 0
                 || state.deliveredStream() <= stream.store().lastSeq();
         if (!floorsInBounds
-                || (!deliveredIsStored && state.deliveredStream() > streams.lastSeq(node.account(), node.stream()))) {
+                || (!deliveredInBounds && state.deliveredStream() > streams.lastSeq(node.account(), node.stream()))) {
             report(
                     Invariant.C2,
                     group,
@@ -193,10 +193,10 @@ final class ConsumerInvariants implements ClusterObserver {
                     "at most " + maxDeliver + " deliveries of message " + message.streamSeq(),
                     "delivery " + message.delivered());
         }
-        boolean replicated = node.memberOrNull() != null
+        boolean mustCommitBeforeSending = node.memberOrNull() != null
                 && node.config().ackPolicy() != AckPolicy.NONE
                 && !node.config().flowControl();
-        if (replicated && !applyTracker.isApplying(server, op -> isDeliveryOf(op, message))) {
+        if (mustCommitBeforeSending && !applyTracker.isApplying(server, op -> isDeliveryOf(op, message))) {
             report(
                     Invariant.C6,
                     group,
@@ -244,23 +244,24 @@ final class ConsumerInvariants implements ClusterObserver {
     }
 
     private void checkFinalState(
-            StreamAssignment stream, ConsumerAssignment consumer, List<ReplicaLocator.ConsumerReplica> current) {
-        if (current.isEmpty()) {
+            StreamAssignment stream, ConsumerAssignment consumer, List<ReplicaLocator.ConsumerReplica> mostAdvanced) {
+        if (mostAdvanced.isEmpty()) {
             return;
         }
-        ReplicaLocator.ConsumerReplica first = current.get(0);
+        ReplicaLocator.ConsumerReplica first = mostAdvanced.get(0);
         StreamNode streamNode = stream(first.server(), first.node());
         ConsumerHistory history = history(first.server(), first.node());
-        if (streamNode != null && history.isComplete()) {
+        if (streamNode != null && history.hasAllDeliveries()) {
             checkAtLeastOnce(stream, consumer, first, streamNode.store(), history);
         }
         if (streamNode != null && history.hasAllAcks()) {
             checkAckAccounting(stream, consumer, first, streamNode.store(), history);
         }
-        for (ReplicaLocator.ConsumerReplica other : current) {
+        for (ReplicaLocator.ConsumerReplica other : mostAdvanced) {
             long firstSeq = streamNode == null ? 0 : streamNode.store().firstSeq();
-            boolean isBusy = isBusy(first.node()) || isBusy(other.node());
-            if (!isBusy && !hasEqualState(first.node().state(), other.node().state(), firstSeq)) {
+            boolean isEitherApplying = hasUnappliedEntries(first.node()) || hasUnappliedEntries(other.node());
+            if (!isEitherApplying
+                    && !hasEqualState(first.node().state(), other.node().state(), firstSeq)) {
                 reporter.report(
                         Invariant.C4,
                         consumer.group().name(),
@@ -279,7 +280,7 @@ final class ConsumerInvariants implements ClusterObserver {
      * Returns whether the replica has unapplied entries. Such a replica cannot be compared with others: after a purge,
      * a leader changes its state before it applies the corresponding entries.
      */
-    private static boolean isBusy(ConsumerNode node) {
+    private static boolean hasUnappliedEntries(ConsumerNode node) {
         RaftMember member = node.memberOrNull();
         return member != null && member.view().lastIndex() > member.view().applied();
     }
@@ -312,8 +313,8 @@ final class ConsumerInvariants implements ClusterObserver {
         if (consumer.config().deliverPolicy() == DeliverPolicy.LAST_PER_SUBJECT) {
             return;
         }
-        long last = Math.min(replica.node().state().deliveredStream(), store.lastSeq());
-        for (long seq = Math.max(1, store.firstSeq()); seq <= last; seq++) {
+        long lastSeqToCheck = Math.min(replica.node().state().deliveredStream(), store.lastSeq());
+        for (long seq = Math.max(1, store.firstSeq()); seq <= lastSeqToCheck; seq++) {
             StoredMessage message = store.get(seq);
             if (message != null && replica.node().matchesFilter(message.subject()) && history.isUndelivered(seq)) {
                 reporter.report(
@@ -321,7 +322,7 @@ final class ConsumerInvariants implements ClusterObserver {
                         consumer.group().name(),
                         List.of(stream.group().name()),
                         replica.server(),
-                        "message " + seq + " delivered by " + consumer.name() + " before message " + last,
+                        "message " + seq + " delivered by " + consumer.name() + " before message " + lastSeqToCheck,
                         "the message was never delivered");
                 return;
             }
@@ -335,14 +336,14 @@ final class ConsumerInvariants implements ClusterObserver {
             ReplicaLocator.ConsumerReplica replica,
             StreamStore store,
             ConsumerHistory history) {
-        boolean isChecked = consumer.config().ackPolicy() != AckPolicy.NONE
+        boolean invariantApplies = consumer.config().ackPolicy() != AckPolicy.NONE
                 && consumer.config().deliverPolicy() != DeliverPolicy.LAST_PER_SUBJECT;
-        if (!isChecked) {
+        if (!invariantApplies) {
             return;
         }
         ConsumerState state = replica.node().state();
-        long last = Math.min(state.deliveredStream(), store.lastSeq());
-        for (long seq = Math.max(1, store.firstSeq()); seq <= last; seq++) {
+        long lastSeqToCheck = Math.min(state.deliveredStream(), store.lastSeq());
+        for (long seq = Math.max(1, store.firstSeq()); seq <= lastSeqToCheck; seq++) {
             boolean isPending = state.pending().containsKey(seq);
             if (store.get(seq) != null && isPending != history.isPending(seq)) {
                 reporter.report(

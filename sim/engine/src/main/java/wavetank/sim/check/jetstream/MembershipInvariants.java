@@ -69,7 +69,7 @@ final class MembershipInvariants {
             if (stream == null || !stream.group().isMember(server)) {
                 problems.add(new Problem(
                         Invariant.M4,
-                        MetaInvariants.GROUP,
+                        MetaInvariants.META_GROUP,
                         List.of(),
                         server,
                         "no replica of " + hosted.name() + " on a server to which it is not assigned",
@@ -128,9 +128,9 @@ final class MembershipInvariants {
         }
     }
 
-    private String serverNames(long set) {
+    private String serverNames(long serverBits) {
         List<String> names = new ArrayList<>();
-        for (long remaining = set; remaining != 0; remaining &= remaining - 1) {
+        for (long remaining = serverBits; remaining != 0; remaining &= remaining - 1) {
             names.add(reporter.serverName(Long.numberOfTrailingZeros(remaining)));
         }
         return String.join(", ", names);

@@ -33,10 +33,10 @@ final class MetaInvariants implements ClusterObserver {
     /** A server's assignments at one applied index. */
     private record ObservedState(int server, MetaSnapshot state) {}
 
-    static final String GROUP = MetaGroupFaults.META;
+    static final String META_GROUP = MetaGroupFaults.META;
 
-    private static final String DELETE = "$JS.API.STREAM.DELETE.";
-    private static final String ACCOUNT_PURGE = "$JS.API.ACCOUNT.PURGE.";
+    private static final String STREAM_DELETE_PREFIX = "$JS.API.STREAM.DELETE.";
+    private static final String ACCOUNT_PURGE_PREFIX = "$JS.API.ACCOUNT.PURGE.";
 
     /** Number of states retained for comparison with other servers. */
     private static final int MAX_RETAINED_STATES = 64;
@@ -45,7 +45,7 @@ final class MetaInvariants implements ClusterObserver {
      * States are compared at every Nth index, where N is the number of streams divided by this constant, rounded down
      * to a power of two.
      */
-    private static final int STREAMS_PER_COMPARISON_STEP = 16;
+    private static final int STREAMS_PER_SAMPLING_INTERVAL = 16;
 
     /**
      * Time after creation during which a stream is removed again if a member fails to create it (NATS
@@ -81,10 +81,10 @@ final class MetaInvariants implements ClusterObserver {
 
     @Override
     public void onRequest(long now, SimClient client, long request, String subject, Headers headers, Payload payload) {
-        if (subject.startsWith(DELETE)) {
-            deletionRequests.add(client.account() + " > " + subject.substring(DELETE.length()));
-        } else if (subject.startsWith(ACCOUNT_PURGE)) {
-            deletionRequests.add(subject.substring(ACCOUNT_PURGE.length()));
+        if (subject.startsWith(STREAM_DELETE_PREFIX)) {
+            deletionRequests.add(client.account() + " > " + subject.substring(STREAM_DELETE_PREFIX.length()));
+        } else if (subject.startsWith(ACCOUNT_PURGE_PREFIX)) {
+            deletionRequests.add(subject.substring(ACCOUNT_PURGE_PREFIX.length()));
         }
     }
 
@@ -93,12 +93,12 @@ final class MetaInvariants implements ClusterObserver {
     @Override
     public void beforeApply(
             long now, String group, RaftView view, long index, EntryBatch entries, StateMachine stateMachine) {
-        if (!group.equals(GROUP) || index <= lastIndex) {
+        if (!group.equals(META_GROUP) || index <= lastIndex) {
             return;
         }
-        boolean gap = index > lastIndex + 1;
+        boolean hasMissedEntries = index > lastIndex + 1;
         lastIndex = index;
-        if (gap) {
+        if (hasMissedEntries) {
             expectedState = copyAssignments(view.self());
         }
         for (int i = 0; i < entries.entryCount(); i++) {
@@ -136,12 +136,12 @@ final class MetaInvariants implements ClusterObserver {
     /** Checks the placement (M3) and that a deleted stream does not reappear (D4). */
     private void onAssigned(StreamAssignment assignment, int server) {
         StreamAssignment before = expectedState.stream(assignment.account(), assignment.name());
-        boolean same = before != null && before.created().equals(assignment.created());
-        String placementError = placements.validate(same ? before : null, assignment);
+        boolean isSameStream = before != null && before.created().equals(assignment.created());
+        String placementError = placements.validate(isSameStream ? before : null, assignment);
         if (!placementError.isEmpty()) {
             reporter.report(
                     Invariant.M3,
-                    GROUP,
+                    META_GROUP,
                     List.of(),
                     server,
                     "a valid placement for stream " + assignment.name(),
@@ -151,7 +151,7 @@ final class MetaInvariants implements ClusterObserver {
         if (deletedStreams.contains(identity(assignment))) {
             reporter.report(
                     Invariant.D4,
-                    GROUP,
+                    META_GROUP,
                     List.of(),
                     server,
                     "deleted stream " + assignment.name() + " stays deleted",
@@ -183,7 +183,7 @@ final class MetaInvariants implements ClusterObserver {
     private void reportUnrequestedDeletion(StreamAssignment stream, List<Integer> servers, String actual) {
         reporter.report(
                 Invariant.M5,
-                GROUP,
+                META_GROUP,
                 List.of(),
                 servers,
                 1,
@@ -193,10 +193,10 @@ final class MetaInvariants implements ClusterObserver {
 
     /** Checks M5 for streams that vanished without a log entry because the current leader never learned of them. */
     void checkFinalState() {
-        MetaState present = replicas.assignments();
+        MetaState actualState = replicas.assignments();
         for (StreamAssignment stream :
                 replicas.hasMetaLeader() ? expectedState.streams() : List.<StreamAssignment>of()) {
-            if (present.stream(stream.account(), stream.name()) == null && !isDeletionRequested(stream)) {
+            if (actualState.stream(stream.account(), stream.name()) == null && !isDeletionRequested(stream)) {
                 reportUnrequestedDeletion(stream, List.of(), "the stream is missing from the assignments");
             }
         }
@@ -217,12 +217,14 @@ final class MetaInvariants implements ClusterObserver {
     public void afterStep(long now, String group, RaftView view) {
         int server = view.self();
         boolean isRemoved = (view.peers() >>> server & 1) == 0;
-        if (!group.equals(GROUP) || isRemoved || view.applied() == checkedIndexes[server]) {
+        if (!group.equals(META_GROUP) || isRemoved || view.applied() == checkedIndexes[server]) {
             return;
         }
         checkedIndexes[server] = view.applied();
         ServerInspector inspector = replicas.inspector(server);
-        if (inspector != null && reporter.isEnabled(Invariant.M1) && isDue(view.applied(), inspector.assignments())) {
+        if (inspector != null
+                && reporter.isEnabled(Invariant.M1)
+                && isComparisonDue(view.applied(), inspector.assignments())) {
             compare(view.applied(), server, inspector.assignments().snapshot());
         }
     }
@@ -231,8 +233,8 @@ final class MetaInvariants implements ClusterObserver {
      * Returns whether to compare states at this index. Sampling large states is sufficient, because a difference
      * persists. The interval is a power of two so that all servers sample the same indexes.
      */
-    private static boolean isDue(long index, MetaState state) {
-        return index % Integer.highestOneBit(Math.max(1, state.size() / STREAMS_PER_COMPARISON_STEP)) == 0;
+    private static boolean isComparisonDue(long index, MetaState state) {
+        return index % Integer.highestOneBit(Math.max(1, state.size() / STREAMS_PER_SAMPLING_INTERVAL)) == 0;
     }
 
     private void compare(long index, int server, MetaSnapshot state) {
@@ -245,7 +247,7 @@ final class MetaInvariants implements ClusterObserver {
         } else if (!isSame(observed.state(), state)) {
             reporter.report(
                     Invariant.M1,
-                    GROUP,
+                    META_GROUP,
                     List.of(),
                     List.of(observed.server(), server),
                     1,

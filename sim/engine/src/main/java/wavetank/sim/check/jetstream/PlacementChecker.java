@@ -17,7 +17,7 @@ final class PlacementChecker {
     private final SimCluster cluster;
 
     /** Bit set of the servers removed from the meta group. */
-    private long removed;
+    private long removedServers;
 
     PlacementChecker(SimCluster cluster) {
         this.cluster = cluster;
@@ -31,15 +31,15 @@ final class PlacementChecker {
     /** Records that a server was removed from the meta group or added back. */
     void setRemoved(int server, boolean isRemoved) {
         long bit = 1L << server;
-        removed = isRemoved ? removed | bit : removed & ~bit;
+        removedServers = isRemoved ? removedServers | bit : removedServers & ~bit;
     }
 
     /**
      * Describes the constraint violated by the peers that the new assignment adds, or returns an empty string.
      * {@code before} is null for a new stream.
      */
-    String validate(@Nullable StreamAssignment before, StreamAssignment next) {
-        List<Integer> peers = next.group().peers();
+    String validate(@Nullable StreamAssignment before, StreamAssignment after) {
+        List<Integer> peers = after.group().peers();
         if (peers.stream().distinct().count() < peers.size()) {
             return "duplicate server in " + peers;
         }
@@ -52,10 +52,10 @@ final class PlacementChecker {
                 && peers.containsAll(before.group().peers());
         for (int peer : added) {
             ClusterSpec.Server server = cluster.spec().servers().get(peer);
-            if ((removed >>> peer & 1) != 0) {
+            if ((removedServers >>> peer & 1) != 0) {
                 return server.name() + " was removed from the cluster";
             }
-            String problem = isReplacingPeers ? "" : checkPlacement(server, next);
+            String problem = isReplacingPeers ? "" : checkPlacement(server, after);
             if (!problem.isEmpty()) {
                 return problem;
             }

@@ -27,8 +27,8 @@ import wavetank.sim.json.RequestReader;
  * replica.
  */
 final class ReadInvariants implements ClusterObserver {
-    private static final String GET = "$JS.API.STREAM.MSG.GET.";
-    private static final String DIRECT = "$JS.API.DIRECT.GET.";
+    private static final String MSG_GET_PREFIX = "$JS.API.STREAM.MSG.GET.";
+    private static final String DIRECT_GET_PREFIX = "$JS.API.DIRECT.GET.";
     private static final String ALL_SUBJECTS = ">";
 
     /** Values of a read's target that are not sequences: the stream's newest message, and any other query. */
@@ -70,13 +70,14 @@ final class ReadInvariants implements ClusterObserver {
 
     @Override
     public void onRequest(long now, SimClient client, long request, String subject, Headers headers, Payload payload) {
-        boolean isRead = request != 0 && (subject.startsWith(GET) || subject.startsWith(DIRECT));
+        boolean isRead = request != 0 && (subject.startsWith(MSG_GET_PREFIX) || subject.startsWith(DIRECT_GET_PREFIX));
         if (isRead
                 && RequestReader.read(subject, payload) instanceof ApiRequest.MessageGet get
                 && isSingleMessageRead(get)) {
-            String rest = subject.substring(subject.startsWith(GET) ? GET.length() : DIRECT.length());
-            String stream = rest.split("\\.", 2)[0];
-            long target = rest.equals(stream) ? readTarget(get) : OTHER;
+            String subjectSuffix = subject.substring(
+                    subject.startsWith(MSG_GET_PREFIX) ? MSG_GET_PREFIX.length() : DIRECT_GET_PREFIX.length());
+            String stream = subjectSuffix.split("\\.", 2)[0];
+            long target = subjectSuffix.equals(stream) ? readTarget(get) : OTHER;
             pendingReads.put(
                     StreamInvariants.key(client.id(), request),
                     new PendingRead(now, client.account(), stream, target, new ArrayList<>(1)));
@@ -181,35 +182,36 @@ final class ReadInvariants implements ClusterObserver {
     }
 
     private void checkLeaderRead(PendingRead read, ServingReplica replica, long seq) {
-        long before = replica.history.order.highestCompletedBefore(read.invokedAt);
-        long missed = 0;
+        long highestVisibleSeq = replica.history.order.highestCompletedBefore(read.invokedAt);
+        long missedSeq = 0;
         if (read.target == NEWEST) {
-            missed = replica.history.firstRetained(seq, before);
-        } else if (seq == 0 && read.target != OTHER && read.target <= before) {
-            missed = replica.history.firstRetained(read.target - 1, read.target);
+            missedSeq = replica.history.firstRetained(seq, highestVisibleSeq);
+        } else if (seq == 0 && read.target != OTHER && read.target <= highestVisibleSeq) {
+            missedSeq = replica.history.firstRetained(read.target - 1, read.target);
         }
-        if (missed > 0) {
+        if (missedSeq > 0) {
             reporter.reportStaleRead(
                     replica.group,
                     replica.term,
                     replica.server,
-                    "message " + missed + ", which was acknowledged or read before this read",
+                    "message " + missedSeq + ", which was acknowledged or read before this read",
                     seq == 0 ? "no message" : "message " + seq + " as the newest");
         }
     }
 
     private void checkMonotonicRead(SimClient client, ServingReplica replica, long seq) {
-        LastRead before = lastReads.put(
+        LastRead previousRead = lastReads.put(
                 client.id() + " " + replica.server + " " + replica.group, new LastRead(replica.node, Math.max(seq, 0)));
-        boolean isSame = before != null && before.node == replica.node;
-        long missed = before != null && isSame ? replica.history.firstRetained(seq, before.seq) : 0;
-        if (missed > 0) {
+        boolean isSameReplica = previousRead != null && previousRead.node == replica.node;
+        long missedSeq =
+                previousRead != null && isSameReplica ? replica.history.firstRetained(seq, previousRead.seq) : 0;
+        if (missedSeq > 0) {
             reporter.report(
                     Invariant.H1,
                     replica.group,
                     List.of(),
                     replica.server,
-                    "message " + missed + ", which this replica already returned to this client",
+                    "message " + missedSeq + ", which this replica already returned to this client",
                     seq == 0 ? "no message" : "message " + seq + " as the newest");
         }
     }

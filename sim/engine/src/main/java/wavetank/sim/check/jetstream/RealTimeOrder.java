@@ -14,23 +14,23 @@ final class RealTimeOrder {
     /**
      * The times at which the highest completed position increased. The next list holds those positions; both ascend.
      */
-    private final LongArrayList instants = new LongArrayList();
+    private final LongArrayList completionTimes = new LongArrayList();
 
-    private final LongArrayList highest = new LongArrayList();
+    private final LongArrayList highestPositions = new LongArrayList();
 
-    /** Returns the highest position that had completed before {@code instant}, or {@link #NONE}. */
-    long highestCompletedBefore(long instant) {
+    /** Returns the highest position that had completed before {@code time}, or {@link #NONE}. */
+    long highestCompletedBefore(long time) {
         int low = 0;
-        int high = instants.size();
+        int high = completionTimes.size();
         while (low < high) {
             int middle = (low + high) >>> 1;
-            if (instants.getLong(middle) < instant) {
+            if (completionTimes.getLong(middle) < time) {
                 low = middle + 1;
             } else {
                 high = middle;
             }
         }
-        return low == 0 ? NONE : highest.getLong(low - 1);
+        return low == 0 ? NONE : highestPositions.getLong(low - 1);
     }
 
     /**
@@ -45,10 +45,10 @@ final class RealTimeOrder {
 
     /** Records that a response has revealed the operation at the given position. */
     void observe(long now, long position) {
-        int last = highest.size() - 1;
-        if (last < 0 || position > highest.getLong(last)) {
-            instants.add(now);
-            highest.add(position);
+        int last = highestPositions.size() - 1;
+        if (last < 0 || position > highestPositions.getLong(last)) {
+            completionTimes.add(now);
+            highestPositions.add(position);
         }
     }
 }

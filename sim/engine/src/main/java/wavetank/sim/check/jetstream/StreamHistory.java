@@ -22,10 +22,10 @@ final class StreamHistory {
     final RealTimeOrder order = new RealTimeOrder();
 
     /** The {@link MessageKey} of each acknowledged message, by sequence. */
-    private final Long2LongRBTreeMap acknowledged = new Long2LongRBTreeMap();
+    private final Long2LongRBTreeMap ackedMessages = new Long2LongRBTreeMap();
 
     /** The {@link MessageKey} of each message that was read but not acknowledged, by sequence. */
-    private final Long2LongRBTreeMap read = new Long2LongRBTreeMap();
+    private final Long2LongRBTreeMap readMessages = new Long2LongRBTreeMap();
 
     /** Sequences removed by committed operations, in addition to all below {@link #removedBelow}. */
     private final LongOpenHashSet removed = new LongOpenHashSet();
@@ -41,13 +41,13 @@ final class StreamHistory {
     private final LongArrayList pendingDeletes = new LongArrayList();
 
     /** Whether the entries being applied contain a purge, which accounts for any messages missing afterwards. */
-    private boolean purged;
+    private boolean isApplyingPurge;
 
     /** Whether messages may have been removed by an operation that is in no log. */
     private boolean hasUnloggedRemovals;
 
     /** Whether the stream has ever had a configuration that removes messages. */
-    private boolean hadLimits;
+    private boolean hadRemovingConfig;
 
     /** The highest sequence observed on any replica. */
     private long lastSeq;
@@ -78,19 +78,19 @@ final class StreamHistory {
         if (operation instanceof StreamOp.DeleteMessage delete) {
             pendingDeletes.add(delete.seq());
         } else if (operation instanceof StreamOp.Purge) {
-            purged = true;
+            isApplyingPurge = true;
         }
     }
 
     /** Records the store's state after an apply. Returns whether an entry deleted a sequence that did not exist yet. */
     boolean onApplied(StreamStore store) {
         lastSeq = Math.max(lastSeq, store.lastSeq());
-        hadLimits |= removesMessages(store.config());
+        hadRemovingConfig |= removesMessages(store.config());
         boolean hasPrematureDelete = pendingDeletes.removeIf(seq -> seq > store.lastSeq());
         removed.addAll(pendingDeletes);
         pendingDeletes.clear();
-        if (purged) {
-            purged = false;
+        if (isApplyingPurge) {
+            isApplyingPurge = false;
             recordPurge(store);
         }
         return hasPrematureDelete;
@@ -107,7 +107,7 @@ final class StreamHistory {
 
     /** Records a configuration that was assigned to the stream, however briefly. */
     void recordConfig(StreamConfig config) {
-        hadLimits |= removesMessages(config);
+        hadRemovingConfig |= removesMessages(config);
     }
 
     long lastSeq() {
@@ -140,30 +140,30 @@ final class StreamHistory {
 
     /** Returns whether a limit, the retention policy or a client request may have removed the message. */
     private boolean mayBeRemoved(long seq, StreamConfig config) {
-        return hadLimits || removesMessages(config) || hasUnloggedRemovals || isRemoved(seq);
+        return hadRemovingConfig || removesMessages(config) || hasUnloggedRemovals || isRemoved(seq);
     }
 
     // ---- acknowledgments
 
     /** Records an acknowledgment. Returns false if clients have seen a different message with this sequence. */
     boolean recordAck(long seq, long messageKey) {
-        boolean same = matchesKnown(seq, messageKey);
-        acknowledged.put(seq, messageKey);
-        return same;
+        boolean isConsistent = matchesSeenMessage(seq, messageKey);
+        ackedMessages.put(seq, messageKey);
+        return isConsistent;
     }
 
     /** Records a read. Returns false if clients have seen a different message with this sequence. */
     boolean recordRead(long seq, long messageKey) {
-        boolean same = matchesKnown(seq, messageKey);
-        if (!acknowledged.containsKey(seq)) {
-            read.put(seq, messageKey);
+        boolean isConsistent = matchesSeenMessage(seq, messageKey);
+        if (!ackedMessages.containsKey(seq)) {
+            readMessages.put(seq, messageKey);
         }
-        return same;
+        return isConsistent;
     }
 
-    private boolean matchesKnown(long seq, long messageKey) {
-        Long2LongMap known = acknowledged.containsKey(seq) ? acknowledged : read;
-        return !known.containsKey(seq) || known.get(seq) == messageKey;
+    private boolean matchesSeenMessage(long seq, long messageKey) {
+        Long2LongMap seenMessages = ackedMessages.containsKey(seq) ? ackedMessages : readMessages;
+        return !seenMessages.containsKey(seq) || seenMessages.get(seq) == messageKey;
     }
 
     /**
@@ -172,17 +172,17 @@ final class StreamHistory {
      */
     long firstRetained(long after, long last) {
         long first = Math.max(after + 1, removedBelow);
-        if (hadLimits || hasUnloggedRemovals || first > last) {
+        if (hadRemovingConfig || hasUnloggedRemovals || first > last) {
             return 0;
         }
-        long retained = firstRetained(acknowledged.subMap(first, last + 1).keySet());
+        long retained = firstRetained(ackedMessages.subMap(first, last + 1).keySet());
         return retained > 0
                 ? retained
-                : firstRetained(read.subMap(first, last + 1).keySet());
+                : firstRetained(readMessages.subMap(first, last + 1).keySet());
     }
 
-    private long firstRetained(LongSortedSet known) {
-        for (long seq : known) {
+    private long firstRetained(LongSortedSet seenSeqs) {
+        for (long seq : seenSeqs) {
             if (!removed.contains(seq)) {
                 return seq;
             }
@@ -193,7 +193,7 @@ final class StreamHistory {
     /** Returns the number of acknowledged messages that the replica has lost or replaced. */
     long countMissing(StreamNode replica) {
         long missing = 0;
-        for (Long2LongMap.Entry entry : acknowledged.long2LongEntrySet()) {
+        for (Long2LongMap.Entry entry : ackedMessages.long2LongEntrySet()) {
             long seq = entry.getLongKey();
             StoredMessage stored = replica.store().get(seq);
             boolean lost = stored == null ? isMissing(replica, seq) : MessageKey.of(stored) != entry.getLongValue();

@@ -37,25 +37,25 @@ final class StreamInvariants implements ClusterObserver {
         final long invokedAt;
         final long messageKey;
 
-        /** The last sequence that the publisher expects, or {@link #ANY}. */
-        final long expected;
+        /** The last sequence that the publisher expects, or {@link #NO_EXPECTED_SEQ}. */
+        final long expectedLastSeq;
 
         /** The history of the stream that acknowledged the publish. */
         @Nullable
-        StreamHistory stream;
+        StreamHistory history;
 
         String group = "";
 
-        PendingPublish(long invokedAt, long messageKey, long expected) {
+        PendingPublish(long invokedAt, long messageKey, long expectedLastSeq) {
             this.invokedAt = invokedAt;
             this.messageKey = messageKey;
-            this.expected = expected;
+            this.expectedLastSeq = expectedLastSeq;
         }
     }
 
-    private static final long ANY = -1;
-    private static final String PURGE = "$JS.API.STREAM.PURGE.";
-    private static final String DELETE = "$JS.API.STREAM.MSG.DELETE.";
+    private static final long NO_EXPECTED_SEQ = -1;
+    private static final String PURGE_PREFIX = "$JS.API.STREAM.PURGE.";
+    private static final String MSG_DELETE_PREFIX = "$JS.API.STREAM.MSG.DELETE.";
 
     private final ReplicaLocator replicas;
     private final AssetViolationReporter reporter;
@@ -65,7 +65,7 @@ final class StreamInvariants implements ClusterObserver {
     private final Map<String, StreamHistory> histories = new HashMap<>();
 
     /** Histories by Raft group name; never iterated. */
-    private final Map<String, StreamHistory> byGroup = new HashMap<>();
+    private final Map<String, StreamHistory> historiesByGroup = new HashMap<>();
 
     /** Publishes awaiting a response, keyed by client and request. */
     private final Long2ObjectOpenHashMap<PendingPublish> pendingPublishes = new Long2ObjectOpenHashMap<>();
@@ -97,7 +97,7 @@ final class StreamInvariants implements ClusterObserver {
 
     @Override
     public void onRequest(long now, SimClient client, long request, String subject, Headers headers, Payload payload) {
-        if (subject.startsWith(PURGE) || subject.startsWith(DELETE)) {
+        if (subject.startsWith(PURGE_PREFIX) || subject.startsWith(MSG_DELETE_PREFIX)) {
             onRemovalRequested(client.account(), subject.substring(subject.lastIndexOf('.') + 1));
         } else if (!isApiSubject(subject)) {
             long messageKey = MessageKey.of(headers, payload);
@@ -116,7 +116,7 @@ final class StreamInvariants implements ClusterObserver {
 
     private static long parseExpectedSeq(Headers headers) {
         String header = headers.get("Nats-Expected-Last-Sequence");
-        return !header.isEmpty() && header.matches("\\d{1,18}") ? Long.parseLong(header) : ANY;
+        return !header.isEmpty() && header.matches("\\d{1,18}") ? Long.parseLong(header) : NO_EXPECTED_SEQ;
     }
 
     private void onRemovalRequested(String account, String stream) {
@@ -135,11 +135,11 @@ final class StreamInvariants implements ClusterObserver {
     @Override
     public void onResponse(long now, SimClient client, long request, int server, ApiResponse response) {
         PendingPublish publish = pendingPublishes.remove(key(client, request));
-        StreamHistory stream = publish == null ? null : publish.stream;
-        if (publish == null || stream == null || !(response instanceof ApiResponse.PubAck ack)) {
+        StreamHistory history = publish == null ? null : publish.history;
+        if (publish == null || history == null || !(response instanceof ApiResponse.PubAck ack)) {
             return;
         }
-        if (!stream.recordAck(ack.seq(), publish.messageKey)) {
+        if (!history.recordAck(ack.seq(), publish.messageKey)) {
             report(
                     Invariant.H1,
                     publish.group,
@@ -149,11 +149,11 @@ final class StreamInvariants implements ClusterObserver {
         if (ack.duplicate()) {
             return;
         }
-        if (publish.expected != ANY && ack.seq() != publish.expected + 1) {
+        if (publish.expectedLastSeq != NO_EXPECTED_SEQ && ack.seq() != publish.expectedLastSeq + 1) {
             report(
                     Invariant.H2,
                     publish.group,
-                    "the sequence directly after " + publish.expected,
+                    "the sequence directly after " + publish.expectedLastSeq,
                     "sequence " + ack.seq());
         }
         RealTimeOrder clientOrder =
@@ -161,8 +161,8 @@ final class StreamInvariants implements ClusterObserver {
         if (!clientOrder.complete(publish.invokedAt, now, ack.seq())) {
             report(Invariant.D6, publish.group, describeExpectedOrder(clientOrder, publish), "sequence " + ack.seq());
         }
-        if (!stream.order.complete(publish.invokedAt, now, ack.seq())) {
-            report(Invariant.H1, publish.group, describeExpectedOrder(stream.order, publish), "sequence " + ack.seq());
+        if (!history.order.complete(publish.invokedAt, now, ack.seq())) {
+            report(Invariant.H1, publish.group, describeExpectedOrder(history.order, publish), "sequence " + ack.seq());
         }
     }
 
@@ -182,7 +182,7 @@ final class StreamInvariants implements ClusterObserver {
             long now, String group, RaftView view, long index, EntryBatch entries, StateMachine stateMachine) {
         if (stateMachine instanceof StreamNode node) {
             history(view.self(), group, node).onApplying(group, index, entries);
-        } else if (group.equals(MetaInvariants.GROUP)) {
+        } else if (group.equals(MetaInvariants.META_GROUP)) {
             entries.forEachOperation(this::onMetaOperation);
         }
     }
@@ -209,7 +209,7 @@ final class StreamInvariants implements ClusterObserver {
 
     /** Updates the history and the waivers after a replica has applied entries. */
     void onApplied(String group, StreamNode node) {
-        StreamHistory history = byGroup.get(group);
+        StreamHistory history = historiesByGroup.get(group);
         if (history != null) {
             if (history.onApplied(node.store())) {
                 reporter.grantWaiver(group, Waiver.PREMATURE_DELETE);
@@ -243,12 +243,12 @@ final class StreamInvariants implements ClusterObserver {
     }
 
     private StreamHistory history(int server, String group, StreamNode node) {
-        StreamHistory known = byGroup.get(group);
-        if (known != null) {
-            return known;
+        StreamHistory existing = historiesByGroup.get(group);
+        if (existing != null) {
+            return existing;
         }
         StreamHistory history = history(server, node);
-        byGroup.put(group, history);
+        historiesByGroup.put(group, history);
         return history;
     }
 
@@ -277,7 +277,7 @@ final class StreamInvariants implements ClusterObserver {
             return;
         }
         String group = groupName(inspector, node);
-        publish.stream = history(server, node);
+        publish.history = history(server, node);
         publish.group = group;
         boolean isUnreplicated = node.memberOrNull() == null;
         if (!isUnreplicated && !ack.duplicate() && !applyTracker.isApplying(server, op -> hasReplyInbox(op, to))) {
@@ -339,9 +339,9 @@ final class StreamInvariants implements ClusterObserver {
     long checkFinalState() {
         long unexpected = 0;
         for (StreamAssignment stream : replicas.assignments().streams()) {
-            List<ReplicaLocator.StreamReplica> current = replicas.mostAdvanced(stream);
-            if (!current.isEmpty()) {
-                FinalStateCheck check = new FinalStateCheck(stream, current);
+            List<ReplicaLocator.StreamReplica> mostAdvanced = replicas.mostAdvanced(stream);
+            if (!mostAdvanced.isEmpty()) {
+                FinalStateCheck check = new FinalStateCheck(stream, mostAdvanced);
                 check.checkDurability();
                 check.checkReplicaEquality();
                 check.checkRemovals();
@@ -356,21 +356,22 @@ final class StreamInvariants implements ClusterObserver {
     private final class FinalStateCheck {
         final StreamAssignment stream;
         final String group;
-        final List<ReplicaLocator.StreamReplica> current;
+        final List<ReplicaLocator.StreamReplica> mostAdvanced;
         final StreamHistory history;
 
-        FinalStateCheck(StreamAssignment stream, List<ReplicaLocator.StreamReplica> current) {
+        FinalStateCheck(StreamAssignment stream, List<ReplicaLocator.StreamReplica> mostAdvanced) {
             this.stream = stream;
             this.group = stream.group().name();
-            this.current = current;
-            this.history = history(current.get(0).server(), current.get(0).node());
+            this.mostAdvanced = mostAdvanced;
+            this.history =
+                    history(mostAdvanced.get(0).server(), mostAdvanced.get(0).node());
         }
 
         /** Checks that no acknowledged message is lost (D2). */
         void checkDurability() {
             long maxMissing = 0;
             List<Integer> servers = new ArrayList<>();
-            for (ReplicaLocator.StreamReplica replica : current) {
+            for (ReplicaLocator.StreamReplica replica : mostAdvanced) {
                 long missing = history.countMissing(replica.node());
                 if (missing > 0) {
                     servers.add(replica.server());
@@ -391,8 +392,8 @@ final class StreamInvariants implements ClusterObserver {
 
         /** Checks that the replicas store the same messages (D5). */
         void checkReplicaEquality() {
-            ReplicaLocator.StreamReplica first = current.get(0);
-            for (ReplicaLocator.StreamReplica other : current) {
+            ReplicaLocator.StreamReplica first = mostAdvanced.get(0);
+            for (ReplicaLocator.StreamReplica other : mostAdvanced) {
                 String difference =
                         describeDifference(first.node().store(), other.node().store());
                 if (!difference.isEmpty()) {
@@ -429,7 +430,7 @@ final class StreamInvariants implements ClusterObserver {
 
         /** Checks that no deleted message has reappeared (D4). */
         void checkRemovals() {
-            for (ReplicaLocator.StreamReplica replica : current) {
+            for (ReplicaLocator.StreamReplica replica : mostAdvanced) {
                 StreamStore store = replica.node().store();
                 for (long seq = Math.max(1, store.firstSeq()); seq <= store.lastSeq(); seq++) {
                     if (store.get(seq) != null && history.isRemoved(seq)) {
@@ -448,21 +449,21 @@ final class StreamInvariants implements ClusterObserver {
 
         /** Checks that no message id is stored twice within the duplicate window (H3). */
         void checkDuplicates() {
-            Map<String, StoredMessage> latest = new HashMap<>();
+            Map<String, StoredMessage> latestByMessageId = new HashMap<>();
             long window = stream.config().duplicateWindowNanos() / Micros.NANOS_PER_MICRO;
-            StreamStore store = current.get(0).node().store();
+            StreamStore store = mostAdvanced.get(0).node().store();
             for (long seq = Math.max(1, store.firstSeq()); seq <= store.lastSeq(); seq++) {
                 StoredMessage message = store.get(seq);
                 String id = message == null ? "" : message.headers().get("Nats-Msg-Id");
-                StoredMessage before = message == null || id.isEmpty() ? null : latest.put(id, message);
-                if (message != null && before != null && message.timeMicros() - before.timeMicros() < window) {
+                StoredMessage previous = message == null || id.isEmpty() ? null : latestByMessageId.put(id, message);
+                if (message != null && previous != null && message.timeMicros() - previous.timeMicros() < window) {
                     reporter.report(
                             Invariant.H3,
                             group,
                             List.of(),
-                            current.get(0).server(),
+                            mostAdvanced.get(0).server(),
                             "message id " + id + " is stored once within " + window / Micros.SECOND + " s",
-                            "it is stored at sequences " + before.seq() + " and " + seq);
+                            "it is stored at sequences " + previous.seq() + " and " + seq);
                     return;
                 }
             }
@@ -471,12 +472,12 @@ final class StreamInvariants implements ClusterObserver {
         /**
          * Returns whether the stream's leader, not a client, published the message because a message schedule fired.
          */
-        private boolean isScheduled(StoredMessage message) {
+        private boolean isPublishedBySchedule(StoredMessage message) {
             return !message.headers().get("Nats-Scheduler").isEmpty();
         }
 
         /** Returns whether the stream may hold restored messages, either its own or through a mirror or source. */
-        private boolean isFromBackup() {
+        private boolean mayHoldRestoredMessages() {
             boolean isMirrorOrSource = stream.config().mirror() != null
                     || !stream.config().sources().isEmpty();
             return stream.isRestored()
@@ -485,15 +486,16 @@ final class StreamInvariants implements ClusterObserver {
 
         /** Checks D3 and returns the number of stored messages that no client published. */
         long countUnpublished() {
-            if (isFromBackup()) {
+            if (mayHoldRestoredMessages()) {
                 return 0;
             }
             long unpublished = 0;
-            StreamStore store = current.get(0).node().store();
+            StreamStore store = mostAdvanced.get(0).node().store();
             for (long seq = Math.max(1, store.firstSeq()); seq <= store.lastSeq(); seq++) {
                 StoredMessage message = store.get(seq);
-                boolean known = message == null || isScheduled(message) || published.contains(MessageKey.of(message));
-                unpublished += known ? 0 : 1;
+                boolean isAccountedFor =
+                        message == null || isPublishedBySchedule(message) || published.contains(MessageKey.of(message));
+                unpublished += isAccountedFor ? 0 : 1;
             }
             if (unpublished > 0) {
                 reporter.report(

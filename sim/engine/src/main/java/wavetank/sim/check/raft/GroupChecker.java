@@ -34,12 +34,12 @@ final class GroupChecker {
      */
     private final long[] termAtLoss;
 
-    private final long[] lastAtLoss;
+    private final long[] lastIndexAtLoss;
 
     /** Bit set of the servers that may have lost their vote when they next start. */
     private long possiblyLostVotes;
 
-    private final Long2IntOpenHashMap leaders = new Long2IntOpenHashMap();
+    private final Long2IntOpenHashMap leadersByTerm = new Long2IntOpenHashMap();
 
     /** The highest term in which a leader was elected. */
     private long highestLeaderTerm;
@@ -58,8 +58,8 @@ final class GroupChecker {
         this.changes = new MembershipChangeTracker(config, waivers, reporter);
         this.log = new LogInvariants(reporter);
         this.termAtLoss = new long[SimCluster.MAX_SERVERS];
-        this.lastAtLoss = new long[SimCluster.MAX_SERVERS];
-        leaders.defaultReturnValue(RaftView.NO_PEER);
+        this.lastIndexAtLoss = new long[SimCluster.MAX_SERVERS];
+        leadersByTerm.defaultReturnValue(RaftView.NO_PEER);
     }
 
     /** Records that the server has deleted its state for this group. */
@@ -81,7 +81,7 @@ final class GroupChecker {
         MemberObservation observed = observations[server];
         if (observed != null) {
             termAtLoss[server] = Math.max(termAtLoss[server], termVotes.term(server));
-            lastAtLoss[server] = Math.max(lastAtLoss[server], observed.lastIndex);
+            lastIndexAtLoss[server] = Math.max(lastIndexAtLoss[server], observed.lastIndex);
             observations[server] = null;
         }
     }
@@ -138,7 +138,7 @@ final class GroupChecker {
                 termVotes.clear(server);
             }
         }
-        boolean adding = MembershipChangeTracker.isAddingPeer(view, observed);
+        boolean isAddingPeer = MembershipChangeTracker.isAddingPeer(view, observed);
         boolean elected = view.role() == Role.LEADER && observed.leaderTerm != view.term();
         boolean compareLogs = elected || ++checkCount % config.checkInterval() == 0;
         if (elected && isRebootstrapped(view)) {
@@ -161,7 +161,7 @@ final class GroupChecker {
         if (compareLogs) {
             log.checkCommitted(view, observed, server);
         }
-        checkCommitQuorum(view, observed, server, adding);
+        checkCommitQuorum(view, observed, server, isAddingPeer);
         checkIndexOrder(view, observed, server);
         updateObservation(view, observed);
     }
@@ -171,33 +171,34 @@ final class GroupChecker {
      * its state.
      */
     private boolean isRebootstrapped(RaftView view) {
-        boolean empty = view.snapshotIndex() == 0 && (view.lastIndex() == 0 || view.termAt(1) == view.term());
-        if (!log.hasCommitted() || !empty) {
+        boolean hasNoEarlierEntries =
+                view.snapshotIndex() == 0 && (view.lastIndex() == 0 || view.termAt(1) == view.term());
+        if (!log.hasCommitted() || !hasNoEarlierEntries) {
             return false;
         }
         for (int server = 0; server < observations.length; server++) {
             boolean voted = (view.voters() >>> server & 1) != 0;
-            if (voted && !isNew(server, view.term())) {
+            if (voted && !isNewMember(server, view.term())) {
                 return false;
             }
         }
         return true;
     }
 
-    private boolean isNew(int server, long term) {
+    private boolean isNewMember(int server, long term) {
         MemberObservation observed = observations[server];
         boolean hadEntries = observed != null && observed.lastIndex > 0 && observed.view.termAt(1) != term;
         return termAtLoss[server] == 0 && !hadEntries;
     }
 
     private void updateObservation(RaftView view, MemberObservation observed) {
-        boolean compacted = view.snapshotIndex() != observed.snapshot;
+        boolean compacted = view.snapshotIndex() != observed.snapshotIndex;
         observed.commit = view.commit();
         observed.lastIndex = view.lastIndex();
         observed.lastTerm = view.lastTerm();
         observed.peers = view.peers();
         observed.quorum = view.quorumSize();
-        observed.snapshot = view.snapshotIndex();
+        observed.snapshotIndex = view.snapshotIndex();
         observed.catchingUp = view.isCatchingUp();
         if (compacted) {
             prune();
@@ -264,7 +265,7 @@ final class GroupChecker {
 
     private void checkNewLeader(RaftView view, int server, long term) {
         highestLeaderTerm = Math.max(highestLeaderTerm, term);
-        int other = leaders.putIfAbsent(term, server);
+        int other = leadersByTerm.putIfAbsent(term, server);
         if (other != RaftView.NO_PEER && other != server) {
             reporter.report(
                     Invariant.S1,
@@ -300,7 +301,7 @@ final class GroupChecker {
      * Checks that a commit has a quorum in the configuration before or after it (S6). While peers are unknown or being
      * added, any server's acknowledgment counts.
      */
-    private void checkCommitQuorum(RaftView view, MemberObservation before, int server, boolean adding) {
+    private void checkCommitQuorum(RaftView view, MemberObservation before, int server, boolean isAddingPeer) {
         boolean advanced = view.commit() > before.commit && view.commit() > view.snapshotIndex();
         if (view.role() != Role.LEADER || before.leaderTerm != view.term() || !advanced) {
             return;
@@ -314,9 +315,9 @@ final class GroupChecker {
                     "the leader commits an entry of its own term " + view.term(),
                     "it committed an entry of term " + term);
         }
-        boolean allKnown = !adding && Long.bitCount(view.peers()) >= view.clusterSize();
+        boolean allPeersKnown = !isAddingPeer && Long.bitCount(view.peers()) >= view.clusterSize();
         boolean hasQuorum = isOnQuorum(index, term, before.peers, before.quorum)
-                || isOnQuorum(index, term, allKnown ? view.peers() : allServers(), view.quorumSize());
+                || isOnQuorum(index, term, allPeersKnown ? view.peers() : allServers(), view.quorumSize());
         if (!hasQuorum) {
             long leaving = MembershipChangeTracker.peersBeingRemoved(view, before.changeIndexes);
             waivers.setRemovedPeerCounted(
@@ -335,25 +336,25 @@ final class GroupChecker {
     }
 
     private boolean isOnQuorum(long index, long term, long peers, int quorum) {
-        int missing = quorum;
-        for (long remaining = peers; remaining != 0 && missing > 0; remaining &= remaining - 1) {
-            missing -= hasEntry(Long.numberOfTrailingZeros(remaining), index, term) ? 1 : 0;
+        int acksNeeded = quorum;
+        for (long remaining = peers; remaining != 0 && acksNeeded > 0; remaining &= remaining - 1) {
+            acksNeeded -= mayHaveAcknowledged(Long.numberOfTrailingZeros(remaining), index, term) ? 1 : 0;
         }
-        return missing <= 0;
+        return acksNeeded <= 0;
     }
 
     /** Returns whether the server has the entry or may have acknowledged it before losing it. */
-    private boolean hasEntry(int server, long index, long term) {
+    private boolean mayHaveAcknowledged(int server, long index, long term) {
         MemberObservation observed = observations[server];
-        boolean has =
+        boolean storesEntry =
                 observed != null && (observed.view.snapshotIndex() >= index || observed.view.termAt(index) == term);
-        return has || (termAtLoss[server] >= term && lastAtLoss[server] >= index);
+        return storesEntry || (termAtLoss[server] >= term && lastIndexAtLoss[server] >= index);
     }
 
     private long serversWithEntry(long index, long term) {
         long holders = 0;
         for (int server = 0; server < observations.length; server++) {
-            holders |= hasEntry(server, index, term) ? 1L << server : 0;
+            holders |= mayHaveAcknowledged(server, index, term) ? 1L << server : 0;
         }
         return holders;
     }
@@ -379,11 +380,13 @@ final class GroupChecker {
      * is applied.
      */
     private void checkSnapshotIndex(RaftView view, MemberObservation observed, int server) {
-        boolean applied = view.snapshotIndex() <= view.applied();
-        boolean received = view.snapshotIndex() > observed.snapshot && view.snapshotIndex() == view.lastIndex();
-        observed.restoring = !applied && (observed.restoring || (received && view.role() != Role.LEADER));
+        boolean isSnapshotApplied = view.snapshotIndex() <= view.applied();
+        boolean isSnapshotReceived =
+                view.snapshotIndex() > observed.snapshotIndex && view.snapshotIndex() == view.lastIndex();
+        observed.restoring =
+                !isSnapshotApplied && (observed.restoring || (isSnapshotReceived && view.role() != Role.LEADER));
         observed.lostSnapshotIndex = view.lastIndex() == 0 ? view.snapshotIndex() : observed.lostSnapshotIndex;
-        if ((!applied && !observed.restoring) || view.snapshotIndex() > view.lastIndex()) {
+        if ((!isSnapshotApplied && !observed.restoring) || view.snapshotIndex() > view.lastIndex()) {
             waivers.setSnapshotLost(view.snapshotIndex() == observed.lostSnapshotIndex);
             reporter.report(
                     Invariant.S8,

@@ -46,9 +46,9 @@ final class GroupViolationReporter {
     }
 
     /** Formats a bit set of servers as a list of names. */
-    String serverNames(long set) {
+    String serverNames(long serverBits) {
         StringBuilder names = new StringBuilder();
-        for (long remaining = set; remaining != 0; remaining &= remaining - 1) {
+        for (long remaining = serverBits; remaining != 0; remaining &= remaining - 1) {
             names.append(names.isEmpty() ? "" : ", ").append(serverName(Long.numberOfTrailingZeros(remaining)));
         }
         return names.isEmpty() ? "none" : names.toString();

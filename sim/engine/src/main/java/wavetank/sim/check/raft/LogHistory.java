@@ -37,9 +37,9 @@ final class LogHistory {
                 return false;
             }
             long prev = prevTermOf(view, index);
-            boolean samePrefix = prevTerm == prev || prevTerm == UNKNOWN || prev == UNKNOWN;
+            boolean samePrevTerm = prevTerm == prev || prevTerm == UNKNOWN_TERM || prev == UNKNOWN_TERM;
             EntryBatch otherEntries = view.entriesAt(index);
-            return samePrefix && (entries == otherEntries || entries.equals(otherEntries));
+            return samePrevTerm && (entries == otherEntries || entries.equals(otherEntries));
         }
     }
 
@@ -54,7 +54,7 @@ final class LogHistory {
          * The term in which the entry was first committed. A leader of an earlier term need not have it, even if
          * elected later.
          */
-        long committedIn;
+        long commitTerm;
 
         /** Returns the entry observed with the given term, or null. */
         @Nullable
@@ -76,40 +76,40 @@ final class LogHistory {
     }
 
     /** The term of an entry that was compacted into a snapshot. */
-    static final long UNKNOWN = -1;
+    static final long UNKNOWN_TERM = -1;
 
     private static final int INITIAL_CAPACITY = 16;
 
     /** Ring buffer whose length is a power of two. */
     private @Nullable Slot[] ring = new Slot[INITIAL_CAPACITY];
 
-    private long first = 1;
-    private long end = 1;
+    private long firstIndex = 1;
+    private long endIndex = 1;
 
-    /** Returns the term of the log's entry before {@code index}, or {@link #UNKNOWN} if it was compacted. */
+    /** Returns the term of the log's entry before {@code index}, or {@link #UNKNOWN_TERM} if it was compacted. */
     static long prevTermOf(RaftView view, long index) {
         boolean compacted = index > 1 && index - 1 < view.firstIndex();
-        return compacted ? UNKNOWN : view.termAt(index - 1);
+        return compacted ? UNKNOWN_TERM : view.termAt(index - 1);
     }
 
     /** Returns the lowest index that has not been pruned. */
-    long first() {
-        return first;
+    long firstIndex() {
+        return firstIndex;
     }
 
     /** Returns the slot of the index, or null if there is none. */
     @Nullable
     Slot find(long index) {
-        return index < first || index >= end ? null : ring[ringIndex(index)];
+        return index < firstIndex || index >= endIndex ? null : ring[ringIndex(index)];
     }
 
     /** Returns the slot of an index that has not been pruned, creating it if necessary. */
     Slot getOrCreate(long index) {
-        assert index >= first : index + " < " + first;
-        while (index - first >= ring.length) {
+        assert index >= firstIndex : index + " < " + firstIndex;
+        while (index - firstIndex >= ring.length) {
             grow();
         }
-        end = Math.max(end, index + 1);
+        endIndex = Math.max(endIndex, index + 1);
         Slot slot = ring[ringIndex(index)];
         if (slot == null) {
             slot = new Slot();
@@ -121,7 +121,7 @@ final class LogHistory {
     private void grow() {
         @Nullable Slot[] larger = Arrays.copyOf(ring, ring.length * 2);
         Arrays.fill(larger, null);
-        for (long index = first; index < end; index++) {
+        for (long index = firstIndex; index < endIndex; index++) {
             larger[(int) (index & (larger.length - 1))] = ring[ringIndex(index)];
         }
         ring = larger;
@@ -129,13 +129,13 @@ final class LogHistory {
 
     /** Discards the slots below {@code index}. */
     void pruneBelow(long index) {
-        while (first < index && first < end) {
-            ring[ringIndex(first)] = null;
-            first++;
+        while (firstIndex < index && firstIndex < endIndex) {
+            ring[ringIndex(firstIndex)] = null;
+            firstIndex++;
         }
-        if (first < index) {
-            first = index;
-            end = index;
+        if (firstIndex < index) {
+            firstIndex = index;
+            endIndex = index;
         }
     }
 

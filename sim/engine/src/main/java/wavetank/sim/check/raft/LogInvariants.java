@@ -43,18 +43,19 @@ final class LogInvariants {
     }
 
     private void checkLogMatching(RaftView view, long index) {
-        if (index < history.first()) {
+        if (index < history.firstIndex()) {
             return;
         }
         LogHistory.Slot slot = history.getOrCreate(index);
-        LogHistory.ObservedEntry known = slot.findByTerm(view.termAt(index));
-        if (known == null) {
+        LogHistory.ObservedEntry reference = slot.findByTerm(view.termAt(index));
+        if (reference == null) {
             slot.add(view, index);
-        } else if (!known.matches(view, index)) {
+        } else if (!reference.matches(view, index)) {
             reporter.report(
                     Invariant.S2,
-                    List.of(known.firstServer, view.self()),
-                    "entry " + index + " of term " + known.term + " is " + describe(known.prevTerm, known.entries),
+                    List.of(reference.firstServer, view.self()),
+                    "entry " + index + " of term " + reference.term + " is "
+                            + describe(reference.prevTerm, reference.entries),
                     describe(LogHistory.prevTermOf(view, index), view.entriesAt(index)));
         }
     }
@@ -63,7 +64,7 @@ final class LogInvariants {
         String full = entries.toString();
         String abbreviated =
                 full.length() <= MAX_DESCRIPTION_LENGTH ? full : full.substring(0, MAX_DESCRIPTION_LENGTH) + "…";
-        return (prevTerm == LogHistory.UNKNOWN ? "" : "after term " + prevTerm + " ") + abbreviated;
+        return (prevTerm == LogHistory.UNKNOWN_TERM ? "" : "after term " + prevTerm + " ") + abbreviated;
     }
 
     // ---- leader completeness
@@ -73,12 +74,12 @@ final class LogInvariants {
      * last one.
      */
     boolean isComplete(RaftView leader) {
-        return hasCommitted(leader, lastRequiredIndex(leader));
+        return hasCommittedEntry(leader, lastRequiredIndex(leader));
     }
 
     private long lastRequiredIndex(RaftView leader) {
         long last = highestCommitted;
-        while (last >= history.first() && !isRequiredOfLeader(leader.term(), last)) {
+        while (last >= history.firstIndex() && !isRequiredOfLeader(leader.term(), last)) {
             last--;
         }
         return last;
@@ -90,22 +91,24 @@ final class LogInvariants {
      */
     void reportMissing(RaftView view, int server) {
         long last = lastRequiredIndex(view);
-        long lost = 0;
+        long missingCount = 0;
         long first = last;
-        for (long index = last; index >= history.first() && !hasCommitted(view, index); index--) {
+        for (long index = last; index >= history.firstIndex() && !hasCommittedEntry(view, index); index--) {
             first = index;
-            lost++;
+            missingCount++;
         }
         LogHistory.Slot slot = history.getOrCreate(first);
-        long expected = slot.committed == null ? 0 : slot.committed.term;
+        long expectedTerm = slot.committed == null ? 0 : slot.committed.term;
         highestCommitted = first - 1;
         reporter.report(
                 Invariant.S4,
                 server,
-                "entry " + first + " of term " + expected + ", committed in term " + slot.committedIn
+                "entry " + first + " of term " + expectedTerm + ", committed in term " + slot.commitTerm
                         + ", in the log of the leader of term " + view.term(),
                 describeMissing(view, first)
-                        + (lost == 1 ? "" : "; entries up to " + last + " are missing (" + lost + " entries)"));
+                        + (missingCount == 1
+                                ? ""
+                                : "; entries up to " + last + " are missing (" + missingCount + " entries)"));
     }
 
     private static String describeMissing(RaftView view, long index) {
@@ -115,13 +118,13 @@ final class LogInvariants {
 
     private boolean isRequiredOfLeader(long term, long index) {
         LogHistory.Slot slot = history.find(index);
-        return slot != null && slot.committed != null && slot.committedIn < term;
+        return slot != null && slot.committed != null && slot.commitTerm < term;
     }
 
-    private boolean hasCommitted(RaftView view, long index) {
+    private boolean hasCommittedEntry(RaftView view, long index) {
         LogHistory.Slot slot = history.find(index);
-        LogHistory.ObservedEntry expected = slot == null ? null : slot.committed;
-        return expected == null || index <= view.snapshotIndex() || expected.term == view.termAt(index);
+        LogHistory.ObservedEntry committedEntry = slot == null ? null : slot.committed;
+        return committedEntry == null || index <= view.snapshotIndex() || committedEntry.term == view.termAt(index);
     }
 
     // ---- state machine safety
@@ -149,7 +152,7 @@ final class LogInvariants {
 
     void checkCommitted(RaftView view, MemberObservation observed, int server) {
         long from = Math.max(Math.max(observed.comparedCommit, view.snapshotIndex()) + 1, view.firstIndex());
-        for (long index = Math.max(from, history.first()); index <= view.commit(); index++) {
+        for (long index = Math.max(from, history.firstIndex()); index <= view.commit(); index++) {
             checkCommittedEntry(view, server, index);
         }
         observed.comparedCommit = view.commit();
@@ -158,19 +161,21 @@ final class LogInvariants {
 
     private void checkCommittedEntry(RaftView view, int server, long index) {
         LogHistory.Slot slot = history.getOrCreate(index);
-        LogHistory.ObservedEntry before = slot.committed;
-        if (before == null || !before.matches(view, index)) {
-            LogHistory.ObservedEntry own = slot.findByTerm(view.termAt(index));
-            slot.committed = own == null || !own.matches(view, index) ? slot.add(view, index) : own;
-            slot.committedIn = view.term();
+        LogHistory.ObservedEntry previouslyCommitted = slot.committed;
+        if (previouslyCommitted == null || !previouslyCommitted.matches(view, index)) {
+            LogHistory.ObservedEntry entryWithSameTerm = slot.findByTerm(view.termAt(index));
+            slot.committed = entryWithSameTerm == null || !entryWithSameTerm.matches(view, index)
+                    ? slot.add(view, index)
+                    : entryWithSameTerm;
+            slot.commitTerm = view.term();
         }
-        if (before != null && before != slot.committed) {
+        if (previouslyCommitted != null && previouslyCommitted != slot.committed) {
             reporter.report(
                     Invariant.S5,
-                    List.of(before.firstServer, server),
-                    "entry " + index + " of term " + before.term + " is "
-                            + describe(LogHistory.UNKNOWN, before.entries),
-                    "term " + view.termAt(index) + ": " + describe(LogHistory.UNKNOWN, view.entriesAt(index)));
+                    List.of(previouslyCommitted.firstServer, server),
+                    "entry " + index + " of term " + previouslyCommitted.term + " is "
+                            + describe(LogHistory.UNKNOWN_TERM, previouslyCommitted.entries),
+                    "term " + view.termAt(index) + ": " + describe(LogHistory.UNKNOWN_TERM, view.entriesAt(index)));
         }
     }
 }

@@ -12,7 +12,7 @@ final class MemberObservation {
     long leaderTerm = -1;
     long peers;
     int quorum;
-    long snapshot;
+    long snapshotIndex;
     boolean catchingUp;
 
     /** The last term that the member learned only during a catch-up. */

@@ -109,10 +109,10 @@ final class MembershipChangeTracker {
                 if (peer == RaftView.NO_PEER) {
                     continue;
                 }
-                boolean present = (view.peers() >>> peer & 1) != 0;
-                boolean latest = (seenPeers >>> peer & 1) == 0;
+                boolean isMember = (view.peers() >>> peer & 1) != 0;
+                boolean isLatestChangeForPeer = (seenPeers >>> peer & 1) == 0;
                 if ((seenPeers == 0 && !view.hasPendingChange(peer))
-                        || (latest && present != (entries.entry(j) instanceof Entry.AddPeer))) {
+                        || (isLatestChangeForPeer && isMember != (entries.entry(j) instanceof Entry.AddPeer))) {
                     return true;
                 }
                 seenPeers |= 1L << peer;

@@ -16,20 +16,21 @@ import wavetank.sim.cluster.transport.ServerTransport;
  * responses, consumer resets, direct gets and snapshot transfers.
  */
 final class AssetRequestRouter {
-    private static final String NEXT = "$JS.API.CONSUMER.MSG.NEXT.";
-    private static final String RESET = "$JS.API.CONSUMER.RESET.";
-    private static final String DIRECT = "$JS.API.DIRECT.GET.";
-    private static final String ACK = "$JS.ACK.";
-    private static final String FLOW_CONTROL = "$JS.FC.";
-    private static final String SNAPSHOT = "$JS.SNAPSHOT.";
-    private static final List<String> PREFIXES = List.of(NEXT, RESET, DIRECT, ACK, FLOW_CONTROL, SNAPSHOT);
+    private static final String PULL_PREFIX = "$JS.API.CONSUMER.MSG.NEXT.";
+    private static final String RESET_PREFIX = "$JS.API.CONSUMER.RESET.";
+    private static final String DIRECT_GET_PREFIX = "$JS.API.DIRECT.GET.";
+    private static final String ACK_PREFIX = "$JS.ACK.";
+    private static final String FLOW_CONTROL_PREFIX = "$JS.FC.";
+    private static final String SNAPSHOT_PREFIX = "$JS.SNAPSHOT.";
+    private static final List<String> PREFIXES =
+            List.of(PULL_PREFIX, RESET_PREFIX, DIRECT_GET_PREFIX, ACK_PREFIX, FLOW_CONTROL_PREFIX, SNAPSHOT_PREFIX);
 
     private static final int ACK_TOKENS = 9;
 
     private final ServerTransport servers;
     private final RandomSource random;
     private final ServiceRequestRouter services;
-    private long choiceCount;
+    private long randomDrawCount;
 
     AssetRequestRouter(ServerTransport servers, ServiceRequestRouter services, RandomSource random) {
         this.servers = servers;
@@ -55,17 +56,18 @@ final class AssetRequestRouter {
      */
     boolean route(ClientMessage message) {
         String subject = message.subject();
-        if (subject.startsWith(NEXT) || subject.startsWith(RESET)) {
-            String[] names = subject.substring(subject.startsWith(NEXT) ? NEXT.length() : RESET.length())
+        if (subject.startsWith(PULL_PREFIX) || subject.startsWith(RESET_PREFIX)) {
+            String[] names = subject.substring(
+                            subject.startsWith(PULL_PREFIX) ? PULL_PREFIX.length() : RESET_PREFIX.length())
                     .split("\\.", 2);
             boolean routed = routeToConsumer(message, names[0], names.length > 1 ? names[1] : "");
-            return routed || subject.startsWith(RESET);
-        } else if (subject.startsWith(DIRECT)) {
-            String stream = subject.substring(DIRECT.length()).split("\\.", 2)[0];
+            return routed || subject.startsWith(RESET_PREFIX);
+        } else if (subject.startsWith(DIRECT_GET_PREFIX)) {
+            String stream = subject.substring(DIRECT_GET_PREFIX.length()).split("\\.", 2)[0];
             return routeToReplica(message, stream);
-        } else if (subject.startsWith(ACK)) {
+        } else if (subject.startsWith(ACK_PREFIX)) {
             return routeAck(message);
-        } else if (subject.startsWith(SNAPSHOT)) {
+        } else if (subject.startsWith(SNAPSHOT_PREFIX)) {
             return routeSnapshotTransfer(message);
         }
         return routeFlowControlResponse(message.server(), message.account(), subject, message.headers());
@@ -76,7 +78,7 @@ final class AssetRequestRouter {
      * never as a message ack.
      */
     void onStreamResponse(int from, String account, Inbox to) {
-        if (to.subject().startsWith(FLOW_CONTROL)) {
+        if (to.subject().startsWith(FLOW_CONTROL_PREFIX)) {
             routeFlowControlResponse(from, account, to.subject(), Headers.NONE);
         }
     }
@@ -102,7 +104,7 @@ final class AssetRequestRouter {
         Host local = message.sender().host();
         int randomIndex = replicas.size() == 1
                 ? 0
-                : (int) random.below(replicas.size(), RandomStream.QUEUE, message.server(), choiceCount++, 1);
+                : (int) random.below(replicas.size(), RandomStream.QUEUE, message.server(), randomDrawCount++, 1);
         Host chosen = replicas.contains(local) ? local : replicas.get(randomIndex);
         services.sendTo(chosen, message);
         return true;

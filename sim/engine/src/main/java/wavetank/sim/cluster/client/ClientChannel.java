@@ -13,15 +13,15 @@ final class ClientChannel {
     private final RandomSource random;
 
     /** Identifies this channel in random draws, so that channels lose messages independently. */
-    private final long number;
+    private final long channelId;
 
-    private long sent;
+    private long sentCount;
     private long transmitterFreeAt;
     private long lastArrival;
 
-    ClientChannel(RandomSource random, long number) {
+    ClientChannel(RandomSource random, long channelId) {
         this.random = random;
-        this.number = number;
+        this.channelId = channelId;
     }
 
     /** Returns the arrival time of a message that is sent now and has the given latency, all in µs. */
@@ -41,12 +41,12 @@ final class ClientChannel {
         long delay = 0;
         long timeout = Link.INITIAL_RTO;
         for (int attempt = 0;
-                attempt < MAX_ATTEMPTS && random.unit(RandomStream.LOSS, number, sent, attempt) < loss;
+                attempt < MAX_ATTEMPTS && random.unit(RandomStream.LOSS, channelId, sentCount, attempt) < loss;
                 attempt++) {
             delay += timeout;
             timeout = Math.min(2 * timeout, Link.MAX_RTO);
         }
-        sent++;
+        sentCount++;
         return delay;
     }
 }

@@ -7,7 +7,7 @@ public record ClientLibrary(String name, String language, String version) {
     public static final ClientLibrary NONE = new ClientLibrary("", "", "");
 
     /** Returns whether any field is set. */
-    boolean isKnown() {
+    boolean hasAnyField() {
         return !name.isEmpty() || !language.isEmpty() || !version.isEmpty();
     }
 }

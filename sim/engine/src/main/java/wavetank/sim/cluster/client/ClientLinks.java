@@ -15,7 +15,7 @@ public final class ClientLinks {
     /** One direction of all client connections of one server. */
     private static final class Direction {
         int cuts;
-        final Deque<Runnable> waiting = new ArrayDeque<>();
+        final Deque<Runnable> heldMessages = new ArrayDeque<>();
     }
 
     private final EventLoop loop;
@@ -39,7 +39,7 @@ public final class ClientLinks {
 
     private static void deliverOrHold(Direction direction, Runnable arrival) {
         if (direction.cuts > 0) {
-            direction.waiting.add(arrival);
+            direction.heldMessages.add(arrival);
         } else {
             arrival.run();
         }
@@ -77,14 +77,14 @@ public final class ClientLinks {
     public void heal(int server, boolean toServer) {
         Direction direction = direction(toServer ? inbound : outbound, server);
         direction.cuts--;
-        while (direction.cuts == 0 && !direction.waiting.isEmpty()) {
-            loop.at(loop.now(), direction.waiting.remove());
+        while (direction.cuts == 0 && !direction.heldMessages.isEmpty()) {
+            loop.at(loop.now(), direction.heldMessages.remove());
         }
     }
 
     /** Drops the held messages of a server whose client connections have closed. */
     public void dropHeldMessages(int server) {
-        direction(inbound, server).waiting.clear();
-        direction(outbound, server).waiting.clear();
+        direction(inbound, server).heldMessages.clear();
+        direction(outbound, server).heldMessages.clear();
     }
 }

@@ -55,13 +55,13 @@ public final class InterestTable {
     /** Number of local subscriptions for each interest. */
     private final Map<Interest, Integer> localCounts = new LinkedHashMap<>();
 
-    private final Map<ClientSubscription, Subscriber> locals = new LinkedHashMap<>();
-    private final Map<RemoteInterest, Subscriber> remotes = new LinkedHashMap<>();
+    private final Map<ClientSubscription, Subscriber> localSubscribers = new LinkedHashMap<>();
+    private final Map<RemoteInterest, Subscriber> remoteSubscribers = new LinkedHashMap<>();
 
     /** Callbacks by the interest that they watch. */
     private final Map<Outbox.Interest, List<Runnable>> watchers = new LinkedHashMap<>();
 
-    private long choiceCount;
+    private long randomDrawCount;
 
     InterestTable(int self, List<InterestTable> tables, ServerTransport servers, RandomSource random) {
         this.tables = tables;
@@ -79,7 +79,7 @@ public final class InterestTable {
     void subscribe(ClientSubscription subscription) {
         Interest interest = interestOf(subscription);
         Subscriber subscriber = new Subscriber(subscription, null);
-        locals.put(subscription, subscriber);
+        localSubscribers.put(subscription, subscriber);
         tree(interest.account()).add(interest.subject(), subscriber);
         if (localCounts.merge(interest, 1, Integer::sum) == 1) {
             propagate(interest, true);
@@ -88,7 +88,7 @@ public final class InterestTable {
     }
 
     void unsubscribe(ClientSubscription subscription) {
-        Subscriber subscriber = locals.remove(subscription);
+        Subscriber subscriber = localSubscribers.remove(subscription);
         if (subscriber == null) {
             return;
         }
@@ -122,7 +122,7 @@ public final class InterestTable {
 
     /** Discards the peer's old interest and sends it all local interest. */
     public void onRouteConnected(int other) {
-        List<RemoteInterest> stale = remotes.keySet().stream()
+        List<RemoteInterest> stale = remoteSubscribers.keySet().stream()
                 .filter(remote -> remote.server() == other)
                 .toList();
         stale.forEach(remote -> onRemoteInterest(remote, false));
@@ -135,11 +135,11 @@ public final class InterestTable {
         String subject = remote.interest().subject();
         if (subscribed) {
             Subscriber subscriber = new Subscriber(null, remote);
-            if (remotes.putIfAbsent(remote, subscriber) == null) {
+            if (remoteSubscribers.putIfAbsent(remote, subscriber) == null) {
                 tree.add(subject, subscriber);
             }
         } else {
-            Subscriber subscriber = remotes.remove(remote);
+            Subscriber subscriber = remoteSubscribers.remove(remote);
             if (subscriber != null) {
                 tree.remove(subject, subscriber);
             }
@@ -198,15 +198,15 @@ public final class InterestTable {
         watchers.clear();
         accounts.clear();
         localCounts.clear();
-        locals.clear();
-        remotes.clear();
+        localSubscribers.clear();
+        remoteSubscribers.clear();
     }
 
     // ---- routing
 
     /** Returns whether no client on any server is known to subscribe to anything. */
     boolean isEmpty() {
-        return locals.isEmpty() && remotes.isEmpty();
+        return localSubscribers.isEmpty() && remoteSubscribers.isEmpty();
     }
 
     /** Returns whether a message on the subject would reach a subscriber. */
@@ -358,8 +358,9 @@ public final class InterestTable {
      * cluster (NATS {@code processMsgResults}).
      */
     private @Nullable Subscriber pickQueueMember(List<Subscriber> group, @Nullable SimClient from) {
-        int start =
-                group.size() == 1 ? 0 : (int) random.below(group.size(), RandomStream.QUEUE, self, choiceCount++, 0);
+        int start = group.size() == 1
+                ? 0
+                : (int) random.below(group.size(), RandomStream.QUEUE, self, randomDrawCount++, 0);
         Subscriber otherClusterMember = null;
         for (int i = 0; i < group.size(); i++) {
             Subscriber member = group.get((start + i) % group.size());
@@ -391,14 +392,14 @@ public final class InterestTable {
 
     /** Returns the local recipients of a message received from another server. */
     List<ClientSubscription> localRecipients(String account, String subject, List<String> queues) {
-        List<ClientSubscription> reached = new ArrayList<>();
+        List<ClientSubscription> recipients = new ArrayList<>();
         for (Subscriber subscriber : selectLocalSubscribers(account, subject, queues)) {
             ClientSubscription local = subscriber.local();
             if (local != null) {
-                reached.add(local);
+                recipients.add(local);
             }
         }
-        return reached;
+        return recipients;
     }
 
     /** Returns all matching local plain subscribers and one local member of each named queue group. */

@@ -34,7 +34,7 @@ final class MessageTrace implements PublishTrace {
     private int hops;
 
     /** Stages that must complete before the event is published: routing, and optionally a stream. */
-    private int pendingSteps = 1;
+    private int pendingStages = 1;
 
     private MessageTrace(
             EventLoop loop,
@@ -104,9 +104,9 @@ final class MessageTrace implements PublishTrace {
 
     /** Records a hop and returns the message as the other server receives it. */
     TracedMessage recordServerEgress(int other) {
-        String next = (hop.isEmpty() ? "" : hop + ".") + ++hops;
-        steps.add(new MessageTraceEvent.Egress(now(), peer(servers, server.index(), other), next, "", "", ""));
-        return traced.withHop(next);
+        String nextHop = (hop.isEmpty() ? "" : hop + ".") + ++hops;
+        steps.add(new MessageTraceEvent.Egress(now(), peer(servers, server.index(), other), nextHop, "", "", ""));
+        return traced.withHop(nextHop);
     }
 
     void recordServiceImport(String service) {
@@ -114,18 +114,18 @@ final class MessageTrace implements PublishTrace {
     }
 
     void awaitStream() {
-        pendingSteps++;
+        pendingStages++;
     }
 
     @Override
     public void onResult(String stream, String subject, boolean stored, String error) {
         steps.add(1, new MessageTraceEvent.Stored(now(), stream, subject, stored, error));
-        completeStep();
+        completeStage();
     }
 
-    void completeStep() {
+    void completeStage() {
         JetStreamServer process = server.serverOrNull();
-        if (--pendingSteps == 0 && process != null) {
+        if (--pendingStages == 0 && process != null) {
             RoutedMessage message = traced.message();
             int size = message.headerBlock().length + message.body().length;
             MessageTraceEvent report =

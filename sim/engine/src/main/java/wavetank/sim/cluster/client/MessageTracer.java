@@ -41,7 +41,7 @@ final class MessageTracer {
         }
         MessageTrace trace = MessageTrace.fromClient(loop, servers, router, client, traced);
         boolean routed = !SubjectRouter.hasEmptyToken(traced.subject()) && routeFromOrigin(client, trace);
-        trace.completeStep();
+        trace.completeStage();
         return routed;
     }
 
@@ -129,13 +129,13 @@ final class MessageTracer {
      * over each target's own link, so that it cannot overtake the interest update for its reply subject.
      */
     private void forwardThroughGateway(MessageTrace trace, int gateway, SortedMap<Integer, List<String>> targets) {
-        TracedMessage next = trace.recordServerEgress(gateway);
+        TracedMessage forwarded = trace.recordServerEgress(gateway);
         List<String> queues = targets.remove(gateway);
-        send(trace, trace.server(), gateway, next, queues, List.copyOf(targets.keySet()));
+        send(trace, trace.server(), gateway, forwarded, queues, List.copyOf(targets.keySet()));
         int hops = 0;
         for (Map.Entry<Integer, List<String>> other : targets.entrySet()) {
-            TracedMessage last = next.withHop(next.hop() + "." + ++hops);
-            send(trace, gateway, other.getKey(), last, other.getValue(), List.of());
+            TracedMessage relayed = forwarded.withHop(forwarded.hop() + "." + ++hops);
+            send(trace, gateway, other.getKey(), relayed, other.getValue(), List.of());
         }
     }
 
@@ -154,18 +154,19 @@ final class MessageTracer {
             MessageTrace trace,
             int from,
             int to,
-            TracedMessage next,
+            TracedMessage forwarded,
             @Nullable List<String> queues,
             List<Integer> nextHops) {
-        servers.send(trace.server(), to, next.message().size(), () -> {
+        servers.send(trace.server(), to, forwarded.message().size(), () -> {
             InterestTable table = router.interestTable(to);
-            MessageTrace remoteTrace = MessageTrace.fromServer(loop, servers, router, from, to, next);
+            MessageTrace remoteTrace = MessageTrace.fromServer(loop, servers, router, from, to, forwarded);
             if (queues != null) {
-                deliverToClients(remoteTrace, null, table.localRecipients(next.account(), next.subject(), queues));
+                deliverToClients(
+                        remoteTrace, null, table.localRecipients(forwarded.account(), forwarded.subject(), queues));
                 deliverToStream(remoteTrace);
             }
             nextHops.forEach(remoteTrace::recordServerEgress);
-            remoteTrace.completeStep();
+            remoteTrace.completeStage();
         });
     }
 

@@ -89,7 +89,7 @@ public final class ProtocolClient {
      * @param headerBlock the encoded headers; empty if there are none
      */
     public void publish(String subject, String reply, byte[] headerBlock, byte[] body) {
-        RoutedMessage message = RoutedMessage.of(subject, reply, headerBlock, body);
+        RoutedMessage message = RoutedMessage.ofEncoded(subject, reply, headerBlock, body);
         if (!transport.onProtocolMessage(identity, message) && wantsNoResponders && !reply.isEmpty()) {
             ClientSubscription replySubscription = findReplySubscription(reply);
             if (replySubscription != null) {

@@ -16,7 +16,7 @@ import wavetank.sim.wire.HeaderBlock;
 public record RoutedMessage(
         String target, String subject, String reply, byte[] headerBlock, Headers headers, byte[] body) {
     /** Returns a message that a protocol client has encoded. */
-    static RoutedMessage of(String subject, String reply, byte[] headerBlock, byte[] body) {
+    static RoutedMessage ofEncoded(String subject, String reply, byte[] headerBlock, byte[] body) {
         return new RoutedMessage(subject, subject, reply, headerBlock, Headers.NONE, body);
     }
 

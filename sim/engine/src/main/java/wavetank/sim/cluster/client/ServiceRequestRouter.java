@@ -15,9 +15,9 @@ import wavetank.sim.json.RequestReader;
 /** Routes the requests that every server subscribes to: the JetStream API and the services of the system account. */
 final class ServiceRequestRouter {
 
-    private static final String API = "$JS.API.";
-    private static final String SYSTEM = "$SYS.REQ.";
-    private static final String REQUIRED_LEVEL = "Nats-Required-Api-Level";
+    private static final String API_PREFIX = "$JS.API.";
+    private static final String SYSTEM_PREFIX = "$SYS.REQ.";
+    private static final String REQUIRED_API_LEVEL_HEADER = "Nats-Required-Api-Level";
     private static final String ACCOUNT_PLACEHOLDER = "<account>";
 
     /** System services that every account imports, mapped to their subjects in the system account. Never iterated. */
@@ -37,7 +37,7 @@ final class ServiceRequestRouter {
     }
 
     static boolean handles(String subject) {
-        return subject.startsWith(SYSTEM) || subject.startsWith(API);
+        return subject.startsWith(SYSTEM_PREFIX) || subject.startsWith(API_PREFIX);
     }
 
     /**
@@ -48,14 +48,14 @@ final class ServiceRequestRouter {
         if (account.equals(AccountConfig.SYSTEM_ACCOUNT)) {
             return "";
         }
-        return subject.startsWith(SYSTEM)
+        return subject.startsWith(SYSTEM_PREFIX)
                 ? IMPORTS.getOrDefault(subject, "").replace(ACCOUNT_PLACEHOLDER, account)
                 : subject;
     }
 
     /** Sends the request to all servers and returns whether the subject has interest. */
     boolean route(ClientMessage message) {
-        if (message.subject().startsWith(SYSTEM)) {
+        if (message.subject().startsWith(SYSTEM_PREFIX)) {
             return routeToSystemService(message);
         }
         ClientInfo client = clients.clientInfo(message.sender());
@@ -100,7 +100,7 @@ final class ServiceRequestRouter {
                 system,
                 message.server(),
                 reply,
-                message.headers().get(REQUIRED_LEVEL));
+                message.headers().get(REQUIRED_API_LEVEL_HEADER));
     }
 
     private void broadcast(ApiCall call) {

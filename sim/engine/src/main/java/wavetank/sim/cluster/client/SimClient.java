@@ -22,7 +22,7 @@ public final class SimClient {
     private static final int INBOX_CHARACTERS = 22;
     private static final String CLIENT_CLOSED = "Client Closed";
     private static final int FIRST_PORT = 40_000;
-    private static final int PORTS = 20_000;
+    private static final int PORT_COUNT = 20_000;
 
     private final long id;
     private final ClientTransport transport;
@@ -44,10 +44,10 @@ public final class SimClient {
     private Traffic traffic = new Traffic(DataStats.NONE, DataStats.NONE);
     private long requestCount;
     private boolean connected = true;
-    private @Nullable Consumer<SimClient> onDisconnect;
+    private @Nullable Consumer<SimClient> disconnectListener;
 
     /** The protocol client behind this connection, or null. */
-    private @Nullable ProtocolClient connection;
+    private @Nullable ProtocolClient attachedClient;
 
     SimClient(
             long id,
@@ -93,8 +93,8 @@ public final class SimClient {
     /**
      * Returns whether the connection belongs to a program that identifies its library, such as the {@code nats} CLI.
      */
-    public boolean isExternal() {
-        return library.isKnown();
+    public boolean identifiesLibrary() {
+        return library.hasAnyField();
     }
 
     ClientLibrary library() {
@@ -144,20 +144,20 @@ public final class SimClient {
      */
     public ProtocolClient attachProtocol(ProtocolClient.Receiver receiver, boolean echo, boolean wantsNoResponders) {
         ProtocolClient client = new ProtocolClient(transport, this, receiver, echo, wantsNoResponders);
-        connection = client;
+        attachedClient = client;
         return client;
     }
 
     /** Counts a message delivered to a subscription of the attached protocol client. */
     void countDelivery(ProtocolClient client, int bytes) {
-        if (client == connection) {
+        if (client == attachedClient) {
             countOutbound(bytes);
         }
     }
 
     /** Returns the protocol client's subscriptions, or otherwise one inbox for each outstanding request. */
     private List<ServerSockets.Subscription> subscriptions() {
-        ProtocolClient protocolClient = connection;
+        ProtocolClient protocolClient = attachedClient;
         if (protocolClient != null) {
             return protocolClient.describeSubscriptions();
         }
@@ -172,7 +172,7 @@ public final class SimClient {
 
     /** Returns the connection as the server's monitoring reports it. */
     ServerSockets.Client describe(long rttMicros) {
-        int port = FIRST_PORT + (int) (id % PORTS);
+        int port = FIRST_PORT + (int) (id % PORT_COUNT);
         return new ServerSockets.Client(
                 id,
                 account,
@@ -190,8 +190,8 @@ public final class SimClient {
     }
 
     /** Sets the action to run when the server closes the connection or its process ends. */
-    public void onDisconnect(Consumer<SimClient> action) {
-        onDisconnect = action;
+    public void setDisconnectListener(Consumer<SimClient> action) {
+        disconnectListener = action;
     }
 
     /**
@@ -273,7 +273,7 @@ public final class SimClient {
     void onDisconnected() {
         connected = false;
         pendingRequests.clear();
-        Consumer<SimClient> action = onDisconnect;
+        Consumer<SimClient> action = disconnectListener;
         if (action != null) {
             action.accept(this);
         }

@@ -34,12 +34,12 @@ public final class CrashPoints {
         final Runnable crash;
 
         /** Remaining visits to the point, including the one that crashes. */
-        int remaining;
+        int remainingVisits;
 
         ArmedPoint(Host server, Point point, int occurrence, Runnable crash) {
             this.server = server;
             this.point = point;
-            this.remaining = occurrence;
+            this.remainingVisits = occurrence;
             this.crash = crash;
         }
     }
@@ -119,7 +119,7 @@ public final class CrashPoints {
 
     private void markIfCrashingAfterApply(Host server) {
         for (ArmedPoint armed : armedPoints) {
-            if (armed.server == server && armed.point == Point.AFTER_COMMIT_APPLIED && armed.remaining == 1) {
+            if (armed.server == server && armed.point == Point.AFTER_COMMIT_APPLIED && armed.remainingVisits == 1) {
                 crashingServer = server.index();
             }
         }
@@ -133,7 +133,7 @@ public final class CrashPoints {
 
     private void reach(Host server, Point point) {
         for (ArmedPoint armed : armedPoints) {
-            if (armed.server == server && armed.point == point && --armed.remaining == 0) {
+            if (armed.server == server && armed.point == point && --armed.remainingVisits == 0) {
                 throw new CrashSignal(armed.crash);
             }
         }

@@ -61,12 +61,12 @@ class RealTimeOrderTest {
     @MethodSource("histories")
     void classifiesKnownHistories(String name, boolean linearizable, List<Op> history) {
         assertThat(isLinearizable(history)).isEqualTo(linearizable);
-        assertThat(hasOrder(history)).isEqualTo(linearizable);
+        assertThat(isLinearizableByExhaustiveSearch(history)).isEqualTo(linearizable);
     }
 
     @Property(tries = 2_000)
-    void agreesWithExhaustiveSearch(@ForAll("small") List<Op> history) {
-        assertThat(isLinearizable(history)).isEqualTo(hasOrder(history));
+    void agreesWithExhaustiveSearch(@ForAll("smallHistories") List<Op> history) {
+        assertThat(isLinearizable(history)).isEqualTo(isLinearizableByExhaustiveSearch(history));
     }
 
     private static boolean isLinearizable(List<Op> history) {
@@ -84,7 +84,7 @@ class RealTimeOrderTest {
      * Returns whether some order has ascending positions and preserves the real-time order of non-overlapping
      * operations.
      */
-    private static boolean hasOrder(List<Op> remaining) {
+    private static boolean isLinearizableByExhaustiveSearch(List<Op> remaining) {
         if (remaining.isEmpty()) {
             return true;
         }
@@ -94,7 +94,7 @@ class RealTimeOrderTest {
                             other -> first.position() <= other.position() && first.invokedAt() <= other.completedAt());
             List<Op> others = new ArrayList<>(remaining);
             others.remove(first);
-            if (mayBeFirst && hasOrder(others)) {
+            if (mayBeFirst && isLinearizableByExhaustiveSearch(others)) {
                 return true;
             }
         }
@@ -102,7 +102,7 @@ class RealTimeOrderTest {
     }
 
     @Provide
-    Arbitrary<List<Op>> small() {
+    Arbitrary<List<Op>> smallHistories() {
         Arbitrary<long[]> spans = Combinators.combine(
                         Arbitraries.longs().between(0, 12), Arbitraries.longs().between(0, 6))
                 .as((invokedAt, duration) -> new long[] {invokedAt, invokedAt + duration});

@@ -13,12 +13,12 @@ import wavetank.sim.check.Invariant;
 import wavetank.sim.check.Violation;
 
 final class ElectionChurnTest {
-    private final List<Violation> found = new ArrayList<>();
+    private final List<Violation> violations = new ArrayList<>();
     private boolean faultActive;
     private final RaftChecker checker = new RaftChecker(
             new CheckerConfig(
                     List.of("n1", "n2"), List.of(RaftProfile.V2_14_5), Set.of(), 1, () -> faultActive, () -> false),
-            found::add);
+            violations::add);
 
     private void elect(int times, long interval) {
         for (int i = 1; i <= times; i++) {
@@ -30,15 +30,15 @@ final class ElectionChurnTest {
     @Test
     void reportsMoreThanTwentyElectionsInTwoMinutes() {
         elect(20, 5 * SECOND);
-        assertThat(found).isEmpty();
+        assertThat(violations).isEmpty();
         elect(1, 119 * SECOND);
-        assertThat(found).extracting(Violation::invariant).containsExactly(Invariant.L4);
+        assertThat(violations).extracting(Violation::invariant).containsExactly(Invariant.L4);
     }
 
     @Test
     void ignoresLeadershipTransfers() {
         elect(100, SECOND / 50);
-        assertThat(found).isEmpty();
+        assertThat(violations).isEmpty();
     }
 
     @Test
@@ -46,6 +46,6 @@ final class ElectionChurnTest {
         elect(100, 6 * SECOND);
         faultActive = true;
         elect(100, SECOND);
-        assertThat(found).isEmpty();
+        assertThat(violations).isEmpty();
     }
 }

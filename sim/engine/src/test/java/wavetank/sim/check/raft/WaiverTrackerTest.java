@@ -32,11 +32,11 @@ class WaiverTrackerTest {
 
     @Test
     void eachKnownDefectWaivesOnlyItsConsequences() {
-        WaiverTracker counted = new WaiverTracker(CheckerConfig.all(List.of(), RaftProfile.V2_14_5));
-        counted.setRemovedPeerCounted(true);
-        assertThat(waived(counted)).containsExactly(Invariant.S6);
-        counted.setRemovedPeerCounted(false);
-        assertThat(waived(counted)).isEmpty();
+        WaiverTracker removedPeerCounted = new WaiverTracker(CheckerConfig.all(List.of(), RaftProfile.V2_14_5));
+        removedPeerCounted.setRemovedPeerCounted(true);
+        assertThat(waived(removedPeerCounted)).containsExactly(Invariant.S6);
+        removedPeerCounted.setRemovedPeerCounted(false);
+        assertThat(waived(removedPeerCounted)).isEmpty();
 
         WaiverTracker ownChange = new WaiverTracker(CheckerConfig.all(List.of(), RaftProfile.V2_14_5));
         ownChange.setOwnChangeInFlight(true);
@@ -50,9 +50,11 @@ class WaiverTrackerTest {
         corrupted.recordLoss(StorageLoss.DAMAGED);
         assertThat(waived(corrupted)).contains(Invariant.M1, Invariant.M5);
 
-        WaiverTracker ignored = new WaiverTracker(CheckerConfig.all(List.of(), RaftProfile.V2_14_5));
-        ignored.recordIgnoredChange();
-        assertThat(waived(ignored)).doesNotContain(Invariant.S3, Invariant.S7).contains(Invariant.S9, Invariant.S4);
+        WaiverTracker changeIgnored = new WaiverTracker(CheckerConfig.all(List.of(), RaftProfile.V2_14_5));
+        changeIgnored.recordIgnoredChange();
+        assertThat(waived(changeIgnored))
+                .doesNotContain(Invariant.S3, Invariant.S7)
+                .contains(Invariant.S9, Invariant.S4);
     }
 
     @Test

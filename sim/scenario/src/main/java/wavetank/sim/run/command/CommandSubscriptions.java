@@ -94,7 +94,7 @@ final class CommandSubscriptions implements ProtocolClient.Receiver {
     void keepInBackground(Runnable disconnectCallback, Runnable reconnectCallback) {
         onDisconnect = disconnectCallback;
         onReconnect = reconnectCallback;
-        client.onDisconnect(disconnected -> handleDisconnect());
+        client.setDisconnectListener(disconnected -> handleDisconnect());
     }
 
     boolean isInBackground() {
@@ -118,7 +118,7 @@ final class CommandSubscriptions implements ProtocolClient.Receiver {
             return;
         }
         client = next.get();
-        client.onDisconnect(disconnected -> handleDisconnect());
+        client.setDisconnectListener(disconnected -> handleDisconnect());
         subscriber = null;
         subscriptions.forEach(this::subscribe);
         onReconnect.run();

@@ -56,7 +56,7 @@ final class ProcessFaultInjector {
             return haltServers(fault, cluster::stop);
         }
         if (action instanceof Action.LameDuck) {
-            return haltServers(fault, cluster::lameDuck);
+            return haltServers(fault, cluster::enterLameDuckMode);
         }
         assert action instanceof Action.Pause : action;
         return haltServers(fault, cluster::pause);

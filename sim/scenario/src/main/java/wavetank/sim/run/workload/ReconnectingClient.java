@@ -81,7 +81,7 @@ final class ReconnectingClient {
         preferredServer = server.index();
         SimClient client = context.cluster().connect(server, workload.account(), user);
         current = client;
-        client.onDisconnect(c -> {
+        client.setDisconnectListener(c -> {
             current = null;
             connectLater();
         });

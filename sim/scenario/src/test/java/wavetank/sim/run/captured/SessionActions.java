@@ -19,7 +19,7 @@ public final class SessionActions {
             case "resume" -> cluster.resume(server);
             case "wipe" -> cluster.wipe(server);
             case "start" -> cluster.start(server);
-            case "lame-duck" -> cluster.lameDuck(server);
+            case "lame-duck" -> cluster.enterLameDuckMode(server);
             case "restart" -> {
                 cluster.stop(server);
                 fixture.await(server.name() + " down", SECOND, () -> !server.isRunning());

@@ -21,7 +21,7 @@ import wavetank.sim.scenario.file.ScenarioReader;
 
 /**
  * Checks that a rack-wide power failure loses the messages acknowledged since the last sync, and none with
- * {@code sync_interval: always}. {@code JepsenTableTest} covers the loss rates and the other Jepsen findings.
+ * {@code sync_interval: always}. {@code JepsenFindingsTest} covers the loss rates and the other Jepsen findings.
  */
 final class PowerFailureTest {
     private static final String RACK = "09-rack-power-loss.yaml";

@@ -338,7 +338,7 @@ final class AdvisoryEventsTest {
         subscribe(fixture.server("n3-c1"), "$SYS", "$SYS.ACCOUNT.*.DISCONNECT", events);
         fixture.run().cluster().connect(fixture.server("n2-c1"), "APP", "app");
         fixture.advance(SECOND);
-        fixture.run().cluster().lameDuck(fixture.server("n2-c1"));
+        fixture.run().cluster().enterLameDuckMode(fixture.server("n2-c1"));
         fixture.await(
                 "server shutdown", 300 * SECOND, () -> !fixture.server("n2-c1").isRunning());
         fixture.advance(SECOND);

@@ -28,7 +28,7 @@ final class ServerOptionsTest {
         List<SimClient> clients = IntStream.range(0, 20)
                 .mapToObj(i -> fixture.run().cluster().connect(server, "APP", "app"))
                 .toList();
-        fixture.run().cluster().lameDuck(server);
+        fixture.run().cluster().enterLameDuckMode(server);
         fixture.advance(10 * SECOND);
         assertThat(clients).allMatch(SimClient::isConnected);
         List<Long> connectedCounts = new ArrayList<>();
@@ -46,7 +46,7 @@ final class ServerOptionsTest {
     void lameDuckServerWithoutClientsStopsImmediately() {
         ClusterFixture fixture = ClusterFixture.start(ClusterFixture.FIVE + "meta leader: n4-c1\n", 1);
         SimServer server = fixture.server("n4-c1");
-        fixture.run().cluster().lameDuck(server);
+        fixture.run().cluster().enterLameDuckMode(server);
         assertThat(fixture.await("server shutdown", 2 * SECOND, () -> !server.isRunning()))
                 .isBetween(SECOND, SECOND * 11 / 10);
     }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import wavetank.sim.cli.support.ExitCodes;
 
 /** Runs the commands of the import guide against a real archive. */
-final class ImportPageTest {
+final class ImportGuideTest {
     private static final String ARCHIVE = "sim/testdata/importer/five-servers.zip";
 
     @TempDir

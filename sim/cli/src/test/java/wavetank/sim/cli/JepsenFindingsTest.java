@@ -22,7 +22,7 @@ import wavetank.sim.scenario.Scenario;
  * Reproduces Jepsen's findings on NATS with two seeds per scenario. The table in
  * {@code docs/how-to/reproduce-jepsen-findings.md} uses 100 seeds.
  */
-final class JepsenTableTest {
+final class JepsenFindingsTest {
     private static final String RUNS = "2";
 
     /** The run counts in one row of the sweep table. */
@@ -48,14 +48,14 @@ final class JepsenTableTest {
     }
 
     @Test
-    void onlyPowerFailuresAndCorruptionLoseData() {
+    void onlyPowerFailuresLoseDataAndOnlyBitFlipsCauseDivergence() {
         CliResult sweep = CliResult.run("sweep", "scenarios/jepsen", "--seeds", "1.." + RUNS);
         assertThat(sweep.status()).as(sweep.out()).isEqualTo(ExitCodes.OK);
         Map<String, Row> rows = rows(sweep.out().lines().toList());
-        List<String> harmless = new ArrayList<>();
+        List<String> titlesWithoutFindings = new ArrayList<>();
         rows.forEach((title, row) -> {
             if (row.equals(new Row("0", "0", "0"))) {
-                harmless.add(title);
+                titlesWithoutFindings.add(title);
             }
         });
         assertThat(row(rows, "Coordinated power failure with the default sync interval")
@@ -68,11 +68,11 @@ final class JepsenTableTest {
                 .isEqualTo(RUNS);
         assertThat(row(rows, "Bit flips in the snapshots of a minority").divergentRuns())
                 .isEqualTo(RUNS);
-        assertThat(harmless).hasSize(rows.size() - 4);
+        assertThat(titlesWithoutFindings).hasSize(rows.size() - 4);
     }
 
     @Test
-    void pageListsEveryScenarioWithoutFailures() throws IOException {
+    void guideListsEveryScenarioAndReportsNoFailedRuns() throws IOException {
         Map<String, Row> documented =
                 rows(Files.readAllLines(Path.of("docs", "how-to", "reproduce-jepsen-findings.md")));
         List<String> titles = ScenarioFiles.load(
