@@ -175,6 +175,7 @@ class RequestGenerator:
     def __init__(self, seed):
         self.rng = random.Random(seed)
         self.configs = {}
+        self.filters = {}
         self.initial_streams = [self.valid_stream(name, subject) for name, subject in zip(STREAMS, ["a.>", "b.>", "c.>", "d.*"])]
 
     def pick(self, choices):
@@ -244,7 +245,10 @@ class RequestGenerator:
             config["opt_start_time"] = self.pick([PAST, "2030-01-01T00:00:00Z"])
         if "durable_name" not in config:
             config["inactive_threshold"] = 300 * SECOND  # expiry depends on timing
-        return {**config, **self.pick_some(CONSUMER_SETTINGS, 0.07)}
+        config.update(self.pick_some(CONSUMER_SETTINGS, 0.07))
+        # Filters are chosen once per consumer name.
+        filters = {key: config.pop(key) for key in ["filter_subject", "filter_subjects"] if key in config}
+        return {**config, **self.filters.setdefault(name, filters)}
 
     def next(self):
         """Returns the next request, which is sometimes malformed."""

@@ -17,7 +17,10 @@ final class UsageErrors {
                 && !unmatched.getUnmatched().isEmpty()) {
             return formatUnmatched(unmatched.getUnmatched().get(0), e.getCommandLine());
         }
-        String text = String.valueOf(e.getMessage()).strip().replaceFirst("^Error: ", "");
+        String text = String.valueOf(e.getMessage())
+                .strip()
+                .replaceFirst("^Error: ", "")
+                .replaceFirst("is not an? (int|long)$", "is not an integer");
         return text.isEmpty()
                 ? "invalid command line"
                 : text.substring(0, 1).toLowerCase(Locale.ROOT) + text.substring(1);

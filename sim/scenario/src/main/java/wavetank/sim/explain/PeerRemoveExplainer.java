@@ -352,8 +352,8 @@ final class PeerRemoveExplainer {
                         + " assigned to the removed server: " + abbreviate(stillAssigned) + stillAssignedReason);
             }
             if (!dropped.isEmpty() || movedConsumers > 0) {
-                addLine("drop " + TextLayout.plural(dropped.size(), "ephemeral consumer") + ", move " + movedConsumers
-                        + " durable");
+                addLine("drop " + TextLayout.plural(dropped.size(), "ephemeral consumer") + ", move "
+                        + TextLayout.plural(movedConsumers, "durable consumer"));
             }
             if (!lostQuorumDuringMove.isEmpty()) {
                 addLine("temporarily leave without a quorum of current replicas: "

@@ -157,7 +157,7 @@ public final class SessionRecording {
             throws InvalidRecordingException {
         if (lines.isEmpty() || !lines.get(0).equals(VERSION)) {
             throw new InvalidRecordingException(
-                    "not a recording of wavetank serve (expected the first line '" + VERSION + "')");
+                    "not a recording (expected a file written by run --record or serve --record)");
         }
         String[] sourceTokens = lines.get(1).split(" ");
         Source source = new Source(

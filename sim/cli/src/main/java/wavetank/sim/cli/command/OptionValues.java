@@ -41,7 +41,7 @@ final class OptionValues {
         return switch (optionValue) {
             case "on" -> true;
             case "off" -> false;
-            default -> throw new UsageException("invalid value '" + optionValue + "': expected on or off");
+            default -> throw new UsageException("invalid --checks '" + optionValue + "': expected on or off");
         };
     }
 
