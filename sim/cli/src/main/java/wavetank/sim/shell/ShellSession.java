@@ -246,7 +246,7 @@ public final class ShellSession {
         return true;
     }
 
-    /** Records that a scripted line was invalid, which determines the session's status. */
+    /** Records that a line of a script was invalid, so that the session's status becomes {@link Status#BAD_INPUT}. */
     public void markBadInput() {
         hadBadInput = true;
     }
@@ -317,7 +317,7 @@ public final class ShellSession {
         }
     }
 
-    /** Continues the scenario's own timeline from where it last stopped. */
+    /** Runs the scenario's own timeline, starting at the first entry that has not run yet. */
     private void runTimeline(String argument, int offset) {
         if (timeline.isEmpty()) {
             throw error(0, "there is no timeline to run; start the shell with a scenario file that has one");

@@ -92,7 +92,7 @@ public final class TerminalPrompter implements Prompter {
         return inRawMode(() -> promptSelect(question));
     }
 
-    /** Reads a line. Ctrl-C, or Ctrl-D at the start of a line, ends the input. */
+    /** Reads a line, including its line feed. Returns an empty string if the user presses Ctrl-C or Ctrl-D. */
     @Override
     public String readLine() {
         try {

@@ -11,7 +11,7 @@ import wavetank.sim.cluster.host.ServerState;
 
 /**
  * Observer that writes one line per event, in fixed columns: time in seconds, event kind, server, group and details.
- * Equal traces mean equal runs.
+ * Two runs can be compared by comparing their traces.
  */
 public final class TraceWriter implements ClusterObserver {
     private final IntFunction<String> serverNames;

@@ -123,7 +123,10 @@ public final class ClientOperationParser {
         return true;
     }
 
-    /** Rejects a line as soon as its first byte cannot start any operation. Always returns false. */
+    /**
+     * Rejects an incomplete line if its first byte cannot start any operation. Always returns false, which stops the
+     * parse loop.
+     */
     private boolean rejectUnknownOperation(Consumer<ClientOperation> out) {
         if (end > start && "CPSUH+-I".indexOf(Character.toUpperCase((char) (buffer[start] & 0xff))) < 0) {
             fail(UNKNOWN, out);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 
 final class GoldenFilesTest {
-    /** An alias would hide a file that was captured again under the same name. */
+    /** If a file is added under the name of an existing alias, the alias hides it; this test detects that. */
     @Test
     void everyAliasPointsToAStoredFileAndHidesNone() {
         assertThat(GoldenFiles.aliases()).isNotEmpty().allSatisfy((alias, target) -> {

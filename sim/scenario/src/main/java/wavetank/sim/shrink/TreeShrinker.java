@@ -66,8 +66,8 @@ final class TreeShrinker {
     }
 
     /**
-     * Shrinks either the scalar or the nested children. Scalars go first because run length and server count determine
-     * the cost of every later trial.
+     * Shrinks either the scalar children or the map and list children. The caller shrinks scalars first, because run
+     * length and server count determine the cost of every later trial.
      */
     private YamlNode shrinkChildren(YamlNode value, UnaryOperator<YamlNode> embed, boolean scalars) {
         YamlNode smallest = value;

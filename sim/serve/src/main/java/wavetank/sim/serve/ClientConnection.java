@@ -51,7 +51,7 @@ final class ClientConnection implements ProtocolClient.Receiver {
     /** Receives the connection's events, other than protocol output. */
     interface Owner {
         /**
-         * Handles a control request.
+         * Handles a control request, which a system account user publishes to {@code $WAVETANK.CTL.<verb>}.
          *
          * @param verb the subject after the control prefix
          * @param reply the reply subject, or an empty string
@@ -61,7 +61,11 @@ final class ClientConnection implements ProtocolClient.Receiver {
         /** Called when the outbound buffer becomes non-empty. */
         void onOutputPending(ClientConnection connection);
 
-        /** Called when the connection has closed. Buffered output is still sent. */
+        /**
+         * Called when the connection has closed. Buffered output is still sent.
+         *
+         * @param reset whether the connection was lost to a power failure or a cut link rather than closed cleanly
+         */
         void onClosed(ClientConnection connection, boolean reset);
     }
 

@@ -28,7 +28,7 @@ final class InfoMessages {
         this.ports = new ArrayList<>(ports);
     }
 
-    /** Adds the client port of the next server that joined. */
+    /** Adds the client port of a server that has joined. Ports must be added in order of server index. */
     void addPort(int port) {
         ports.add(port);
     }

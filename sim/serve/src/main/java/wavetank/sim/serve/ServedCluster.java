@@ -56,7 +56,7 @@ public final class ServedCluster implements AutoCloseable {
     /** Queued payload bytes above which reading from clients pauses. */
     private static final long MAX_QUEUED_BYTES = 64 << 20;
 
-    /** Maximum virtual µs between two flushes. */
+    /** Maximum virtual µs between two flushes of the output to clients. */
     private static final long FLUSH_INTERVAL = 500;
 
     private static final int MAX_INPUTS_PER_FLUSH = 1_024;
@@ -73,6 +73,9 @@ public final class ServedCluster implements AutoCloseable {
     /** Time that {@link #stop} waits before it cancels a long-running control command. */
     private static final long STOP_GRACE_MILLIS = 2_000;
 
+    /**
+     * Wall-clock time after the last input during which the simulator thread parks only briefly, to keep latency low.
+     */
     private static final long BUSY_NANOS = 50_000_000;
     private static final long SHORT_PARK_NANOS = 100_000;
     private static final long LONG_PARK_NANOS = 1_000_000;
@@ -222,7 +225,7 @@ public final class ServedCluster implements AutoCloseable {
         joinListener = listener;
     }
 
-    /** Returns the server names in topology order, followed by the servers added since. */
+    /** Returns the server names in topology order, followed by those of the servers that were added later. */
     public List<String> servers() {
         return names;
     }

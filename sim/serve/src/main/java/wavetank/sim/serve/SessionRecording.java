@@ -23,6 +23,11 @@ import wavetank.sim.wire.ClientOperationWriter;
 /**
  * Line-based recording of a served session: the cluster's source, every input with its virtual time, and the final
  * digest. Replaying it reproduces the session without any clients.
+ *
+ * <p>An input line consists of the time in µs, a type tag and the input's fields. The tags are part of the file format:
+ * {@code open} and {@code close} (a client connects or disconnects), {@code say} (a protocol operation), {@code broken}
+ * (a malformed operation), {@code late} (the authentication timeout), {@code due} (the ping timer), {@code ask} (a
+ * monitoring request), {@code listens} (a new server's ports) and {@code order} (a control command).
  */
 public final class SessionRecording {
     /** Thrown if the lines are not a complete recording of the supported version. */
@@ -54,8 +59,8 @@ public final class SessionRecording {
         }
 
         /**
-         * Advances a run to t0, the start of its timeline. With an epoch, t0 is when the simulated clocks reach the
-         * real time at which serving was requested.
+         * Advances a run to t0, the start of its timeline. If the source has an epoch, t0 is at least
+         * {@link #STARTUP_TIME} after it.
          */
         void begin(ScenarioRun run) {
             run.startInteractive(epoch.isPresent() ? STARTUP_TIME.toNanos() / Micros.NANOS_PER_MICRO : 0);

@@ -175,7 +175,10 @@ final class SimulationDriver implements ClientConnection.Owner {
         }
     }
 
-    /** Runs an action for an input once the client link is open and the server is not paused. */
+    /**
+     * Runs an action in the server's process, as soon as the link from its clients is not cut and the server is not
+     * paused.
+     */
     private void runOnServer(SimServer server, Runnable action) {
         cluster.clientLinks().toServer(server.index(), () -> cluster.runInProcess(server, action));
     }
@@ -194,7 +197,10 @@ final class SimulationDriver implements ClientConnection.Owner {
 
     // ---- output
 
-    /** Closes the connections of servers that have ended, and sends INFO updates to clients. */
+    /**
+     * Propagates server state changes: opens or closes listeners, closes the connections of servers whose process has
+     * exited, and sends INFO updates to clients.
+     */
     private void syncServerStates() {
         for (SimServer server : cluster.servers()) {
             syncServerState(server);
@@ -260,7 +266,7 @@ final class SimulationDriver implements ClientConnection.Owner {
         }
     }
 
-    /** Runs an output action once the link from the server to its clients is open. */
+    /** Runs an output action as soon as the link from the server to its clients is not cut. */
     private void sendWhenUnblocked(ClientConnection client, Runnable action) {
         cluster.clientLinks().fromServer(client.server().index(), action);
     }

@@ -204,7 +204,7 @@ final class SocketServer implements NetworkFrontend {
     private final long maxPending;
     private final EventLoopGroup ioGroup;
 
-    /** Opens and closes the listeners. It never blocks, so callers can wait for it. */
+    /** The thread that opens and closes the listeners. It never blocks, so callers can safely wait for it. */
     private final EventLoopGroup acceptGroup;
 
     /** Listener by server; null while the server is not listening. */

@@ -121,7 +121,10 @@ final class DisconnectedPullClientTest {
                 .index();
     }
 
-    /** The consumer must still track a message that it has put back. */
+    /**
+     * A message that exceeds the request's {@code max_bytes} is not delivered, and the consumer must not skip it
+     * afterwards.
+     */
     @Test
     void messageExceedingMaxBytesIsDeliveredToNextRequest() {
         ProtocolHarness harness =

@@ -58,7 +58,7 @@ final class ProtocolFuzzTest {
                         "PUB .. r 0\r\n\r\n",
                         "PUB $JS.API. r 0\r\n\r\n",
                         "PUB $JS.API.STREAM.CREATE. r 2\r\n{}\r\n",
-                        "PUB $JS.API.STREAM.CREATE.X r 13\r\n{\"name\":\"X..\"}\r\n",
+                        "PUB $JS.API.STREAM.CREATE.X r 14\r\n{\"name\":\"X..\"}\r\n",
                         "PUB $JS.API.STREAM.INFO r 0\r\n\r\n",
                         "PUB $JS.API.CONSUMER.MSG.NEXT.a r 2\r\n{]\r\n",
                         "PUB $JS.API.CONSUMER.CREATE r 2\r\n{]\r\n",

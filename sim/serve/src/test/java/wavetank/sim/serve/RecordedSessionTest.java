@@ -21,7 +21,8 @@ final class RecordedSessionTest {
     /**
      * One step of a session.
      *
-     * @param input the input; empty to disconnect
+     * @param actor a client index, or {@code operator} for a control command
+     * @param input protocol text, a monitoring path or a control command; empty to disconnect
      * @param pause virtual µs until the next step
      */
     private record SessionStep(String actor, String input, long pause) {}

@@ -407,7 +407,7 @@ final class ServedClusterTest {
                 .contains("\"cid\": " + first + ",", "\"num_connections\": 1");
     }
 
-    /** {@code nats audit gather} fails without this list. */
+    /** {@code nats audit gather} fails if the response has no subscription list. */
     @Test
     void subszListsClientAndInternalSubscriptions() {
         ProtocolHarness harness = ProtocolHarness.of("C1:3", 14);
@@ -426,7 +426,7 @@ final class ServedClusterTest {
         return info.replaceFirst("(?s).*?\"client_id\":(\\d+).*", "$1");
     }
 
-    /** The session uses real time: serving starts when the simulated clocks reach the wall clock. */
+    /** The source has an epoch, so serving starts when the simulated clocks reach the wall-clock time. */
     @Test
     void recordedSessionReplaysWithSameTrace()
             throws SessionRecording.InvalidRecordingException, IOException, InterruptedException {
@@ -527,7 +527,7 @@ final class ServedClusterTest {
         }
     }
 
-    /** This is what Ctrl-C in a terminal does. */
+    /** Ctrl-C in a terminal closes the cluster in the same way. */
     @Test
     @Timeout(30)
     void closeInterruptsLongControlCommand() throws InterruptedException {

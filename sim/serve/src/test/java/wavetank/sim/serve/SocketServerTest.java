@@ -92,7 +92,10 @@ final class SocketServerTest {
         }
     }
 
-    /** The window between a connection closing and its notification is short, so the test repeats to hit it. */
+    /**
+     * The interval between the close of a connection and its notification is short, so the test repeats the race with
+     * varying delays.
+     */
     @Test
     void toleratesClientResetRacingWithServerClose() throws IOException, InterruptedException {
         for (int number = 1; number <= 1_000; number++) {

@@ -140,8 +140,8 @@ public final class ClusterConfReader {
     }
 
     /**
-     * Returns whether every server has a different port. Otherwise they cannot share a host, and ports are assigned by
-     * index.
+     * Returns whether every server has a port of this kind and no two are equal. If not, the servers cannot share a
+     * host with these ports, so the simulator assigns ports by server index.
      */
     private boolean hasDistinctPorts(Function<Topology.Ports, OptionalInt> portOf) {
         List<OptionalInt> ports =

@@ -37,7 +37,7 @@ final class ConfParser {
     private static final Pattern TO_QUOTE = Pattern.compile("[^']*");
     private static final Pattern TO_DOUBLE_QUOTE = Pattern.compile("[^\"]*");
 
-    /** Matches up to a closing parenthesis on a line of its own. */
+    /** Matches a multi-line string from its opening parenthesis up to a closing parenthesis on a line of its own. */
     private static final Pattern HEREDOC = Pattern.compile("\\((?s:.*?\\n|\\n)(?=\\)(\\n|\\z))");
 
     private static final Pattern HEX = Pattern.compile("[0-9a-fA-F]{2}");

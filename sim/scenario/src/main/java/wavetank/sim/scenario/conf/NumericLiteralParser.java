@@ -6,7 +6,8 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
- * Parser for values that start with a digit: numbers, sizes, dates, IP addresses, and strings with a numeric prefix.
+ * Parser for values that start with a digit or a minus sign: numbers, sizes, dates, IP addresses, and strings with a
+ * numeric prefix.
  */
 final class NumericLiteralParser {
     private static final Pattern DIGITS = Pattern.compile("-?[0-9]+");
@@ -18,7 +19,7 @@ final class NumericLiteralParser {
 
     private NumericLiteralParser() {}
 
-    /** Parses a value. {@code rest} reads the remainder if the value turns out to be a string. */
+    /** Parses a value. {@code remainderReader} reads the remaining characters if the value turns out to be a string. */
     static ConfValue parse(ConfScanner scanner, ConfLocation location, Supplier<String> rest) {
         String digits = scanner.consume(DIGITS);
         if (digits.isEmpty()) {
@@ -44,7 +45,10 @@ final class NumericLiteralParser {
         return new ConfValue.StringValue(location, digits + Character.toString(scanner.next()) + rest.get());
     }
 
-    /** A closing bracket does not end a number, so the server treats {@code [1]} as an unterminated list. */
+    /**
+     * Returns whether the character ends a number. As in the server, a closing bracket does not, so {@code [1]} is an
+     * unterminated list.
+     */
     private static boolean endsNumber(int c) {
         return c == ConfScanner.END
                 || ConfScanner.isLineEnd(c)

@@ -25,7 +25,7 @@ import wavetank.sim.scenario.yaml.YamlNode;
  * has been parsed.
  */
 final class ReferenceChecker {
-    /** A restore command creates streams whose names appear only in the backup. */
+    /** Text that identifies a restore command, which creates streams whose names appear only in the backup. */
     private static final String RESTORE = " restore ";
 
     private final ParseContext context;
@@ -187,7 +187,7 @@ final class ReferenceChecker {
         return commandTexts(scenario).stream().anyMatch(text -> text.contains(name) || text.contains(RESTORE));
     }
 
-    /** Returns the text of all commands and API requests in the timeline. */
+    /** Returns the text of all {@code run} commands and API requests in the timeline. */
     static List<String> commandTexts(Scenario scenario) {
         return scenario.timeline().stream()
                 .flatMap(entry -> entry.action().stream())
@@ -214,7 +214,7 @@ final class ReferenceChecker {
                         "no server has the tag '" + tag + "'"));
     }
 
-    /** NATS compares tags case-insensitively. */
+    /** Returns whether the list contains the tag, ignoring case as NATS does. */
     private static boolean hasTag(List<String> tags, String tag) {
         return tags.stream().anyMatch(tag::equalsIgnoreCase);
     }

@@ -38,7 +38,8 @@ public final class TopologyWriter {
 
     /**
      * Returns the scenario file {@code text} in self-contained form. The servers and accounts are inlined if they come
-     * from configuration files or if {@code overridden} is set; otherwise the text is returned unchanged.
+     * from configuration files or if the caller has replaced them ({@code overridden}); otherwise the text is returned
+     * unchanged.
      */
     public static String inlineTopology(String text, Scenario scenario, boolean overridden) {
         YamlNode root = YamlReader.read(scenario.file(), text).orElseThrow();

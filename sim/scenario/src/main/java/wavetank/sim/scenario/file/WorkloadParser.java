@@ -27,6 +27,9 @@ import wavetank.sim.scenario.yaml.YamlNode;
  * appear next to the workload type or inside its map.
  */
 final class WorkloadParser {
+    /**
+     * The parsed map of one workload type, such as {@code publish}, and the factory that creates the workload from it.
+     */
     private record KindFields(ParsedFields fields, Function<WorkloadSpec.Common, WorkloadSpec> factory) {}
 
     /** A parsed workload whose name may still have to be generated. */

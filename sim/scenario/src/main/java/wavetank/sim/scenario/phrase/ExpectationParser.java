@@ -21,7 +21,10 @@ import wavetank.sim.scenario.text.SyntaxException;
 public final class ExpectationParser {
     private static final Pattern IN_SEEDS = Pattern.compile("(.*?)\\s+in at least (\\S+?)\\s*% of seeds\\s*");
 
-    /** The patterns, compiled once. Each yields a function of the template parser, which differs per file. */
+    /**
+     * The phrase patterns, compiled once. A match yields a function that takes the {@link TemplateParser}, because each
+     * file has its own.
+     */
     private static final List<PhrasePattern<Function<TemplateParser, Expectation>>> PHRASES = new ArrayList<>();
 
     private static final List<String> EXAMPLES = new ArrayList<>();
@@ -65,7 +68,7 @@ public final class ExpectationParser {
 
     private final TemplateParser templates;
 
-    /** Creates a parser that uses {@code templates} for expected command output. */
+    /** Creates a parser. {@code templates} parses the text in expectations about command output. */
     public ExpectationParser(TemplateParser templates) {
         this.templates = templates;
     }

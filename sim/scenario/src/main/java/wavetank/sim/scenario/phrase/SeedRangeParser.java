@@ -9,7 +9,7 @@ import wavetank.sim.scenario.text.SyntaxException;
 public final class SeedRangeParser {
     private static final Pattern RANGE = Pattern.compile("(-?\\d{1,18})(?:\\s*\\.\\.\\s*(-?\\d{1,18}))?");
 
-    /** The range is limited because all runs are queued in memory. */
+    /** Maximum number of seeds in a range. A limit is needed because all runs are queued in memory. */
     private static final long MAX_SEEDS = 1_000_000;
 
     private SeedRangeParser() {}

@@ -27,8 +27,8 @@ public record DiskSpec(LatencySpec write, LatencySpec fsync, LatencySpec read, B
     }
 
     /**
-     * The fsync latency is fitted to leadership transfers measured on real servers (see {@code wavetank conformance}).
-     * The other values are estimates.
+     * The default disk. Its fsync latency is calibrated against the duration of leadership transfers on real servers
+     * (see {@code wavetank conformance}). The other values are estimates.
      */
     public static final DiskSpec DEFAULT = new DiskSpec(
             new LatencySpec.Fixed(30),

@@ -6,7 +6,7 @@ import wavetank.sim.scenario.text.Keyword;
 public enum ServerProfile implements Keyword {
     V2_14_5("2.14.5"),
     V2_12_1("2.12.1"),
-    /** Raft as specified in the paper: appends, votes and commits are acknowledged only after fsync. */
+    /** Raft as specified in the Raft paper: appends, votes and commits are acknowledged only after fsync. */
     TEXTBOOK("textbook");
 
     private final String keyword;

@@ -6,8 +6,8 @@ import java.util.Optional;
 /** The schema of a YAML value, limited to the subset of JSON Schema draft 07 that the parsers need. */
 public sealed interface NodeSchema {
     /**
-     * A string. Numbers and booleans are also accepted, since YAML may type a scalar that way, unless {@code keywords}
-     * restricts the values.
+     * A string: one of {@code keywords}, or any scalar if that list is empty. Any scalar includes numbers and booleans,
+     * because YAML may give unquoted text those types.
      */
     record Text(List<String> keywords, List<String> examples) implements NodeSchema {}
 

@@ -23,7 +23,7 @@ import wavetank.sim.scenario.SourceLocation;
 
 /** Reader for a single YAML 1.2 document with the core schema. */
 public final class YamlReader {
-    /** Far deeper than any valid scenario, yet shallow enough not to overflow the stack. */
+    /** Maximum nesting depth: far deeper than any valid scenario, yet shallow enough not to overflow the stack. */
     private static final int MAX_DEPTH = 50;
 
     /** Errors that the parser detects only at a later token or at the end of the file. */

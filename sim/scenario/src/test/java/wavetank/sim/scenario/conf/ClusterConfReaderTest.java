@@ -25,7 +25,10 @@ final class ClusterConfReaderTest {
         return ConfSamples.all().stream();
     }
 
-    /** Uses recorded results. {@link RealServerConfTest} compares with a live server. */
+    /**
+     * Compares with the recorded results of nats-server. {@link RealServerConfTest} compares with a real nats-server
+     * binary.
+     */
     @ParameterizedTest
     @MethodSource("samples")
     void acceptsWhatNatsServerAccepts(ConfSamples.Sample sample) {

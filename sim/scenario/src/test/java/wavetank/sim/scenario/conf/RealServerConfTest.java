@@ -88,7 +88,7 @@ final class RealServerConfTest {
             String ours = ConfSamples.validate(text);
             String theirs = validateWithServer(server.get(), text);
             if (ours.isEmpty() != theirs.isEmpty() && !ConfSamples.isExtraCheck(ours)) {
-                differences.add("=== ours: " + ours + " | theirs: " + theirs + "\n" + text);
+                differences.add("=== wavetank: " + ours + " | nats-server: " + theirs + "\n" + text);
             }
         }
         assertThat(differences).isEmpty();

@@ -119,7 +119,10 @@ final class ScenarioFormatPageTest {
         return Arrays.stream(values).map(Keyword::keyword).toList();
     }
 
-    /** Returns the keys of a table, which is named either for a group of timeline keys or by its path in the file. */
+    /**
+     * Returns the keys of a table on the page. The table's name is either a group of timeline keys, such as
+     * {@code disk actions}, or the path of a map in a scenario file.
+     */
     private static List<Key<?>> keysOf(String table) {
         return switch (table) {
             case "entry" -> TimelineParser.ENTRY_OPTIONS;

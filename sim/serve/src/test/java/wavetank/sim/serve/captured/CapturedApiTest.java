@@ -16,7 +16,8 @@ import wavetank.sim.run.captured.JsonDiff;
  * field, except for what {@link JsonDiff} masks.
  *
  * <p>{@code exchanges/differences.txt} must list exactly the remaining differences, with reasons. Each seed was chosen
- * to match the random choices of its capture; the session files fix leaders and placements.
+ * to match the random choices of its capture. Leaders and placements are pinned by the folder's script,
+ * {@code exchanges/FOLDER.txt} (see {@link ExchangeReplay}).
  */
 final class CapturedApiTest {
     private static final double MIN_EQUAL_PERCENT = 99;

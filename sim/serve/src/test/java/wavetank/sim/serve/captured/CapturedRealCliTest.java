@@ -46,7 +46,10 @@ import wavetank.sim.serve.ServedRun;
 final class CapturedRealCliTest {
     private static final int MIN_MATCHING_COMMANDS = 830;
 
-    /** On a busy machine the CLI can start late and see a different state. */
+    /**
+     * Number of unexplained mismatches that is tolerated, because on a busy machine the CLI can start late and see a
+     * different state.
+     */
     private static final int MAX_DIFFERING_COMMANDS = 15;
 
     private static final Pattern JSON = Pattern.compile("\\{|\\[\\s*[]\\[{\"]");
@@ -54,7 +57,9 @@ final class CapturedRealCliTest {
     /** Matches a message dump, which is compared as text rather than as JSON. */
     private static final Pattern DUMP = Pattern.compile("\\{\"Subject\"");
 
-    /** Maps each plan in {@code sim/conformance/natscli} to the folder of its captures. */
+    /**
+     * Maps each capture plan (a list of CLI commands in {@code sim/conformance/natscli}) to the folder of its captures.
+     */
     private static final Map<String, String> PLANS = Map.of(
             "servers", "15-servers-and-accounts",
             "streams", "16-streams-and-consumers",
@@ -69,13 +74,16 @@ final class CapturedRealCliTest {
     /** {@code -Dcaptured=15} replays only the matching folders and also prints the known differences. */
     private static final String FOLDER_FILTER = System.getProperty("captured", "");
 
-    /** Started first, so that none of them is left running alone at the end. */
+    /**
+     * The capture folders that take longest to replay. They start first, so that none of them is left running alone at
+     * the end.
+     */
     private static final Set<String> LONG_SESSIONS = Set.of(
             "01-docs-supercluster", "02-admin-five-servers", "03-reports-many-streams", "05-errors", "18-errors");
 
     private static final int PARALLEL_SESSIONS = 6;
 
-    /** Attempts for an interactive command, because a busy machine can lose a keystroke. */
+    /** Maximum number of retries of an interactive command. A busy machine can lose a keystroke. */
     private static final int MAX_ATTEMPTS = 4;
 
     /** An exit status above this value encodes a signal. The captures record 0 in that case. */
@@ -103,7 +111,7 @@ final class CapturedRealCliTest {
         private final RealNatsCli cli;
         private final Map<String, CommandCapture> captures;
 
-        /** Interactive sessions by capture name. */
+        /** The captures of commands that prompt for input, by capture name. */
         private final Map<String, PromptCapture> sessions = PromptCapture.all().stream()
                 .collect(Collectors.toMap(session -> session.capture().name(), session -> session));
 

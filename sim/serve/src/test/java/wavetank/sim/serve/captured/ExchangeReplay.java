@@ -35,7 +35,8 @@ import wavetank.sim.serve.ServedRun;
 
 /**
  * Replays one capture folder request by request and compares the responses. Each request goes to the same server, as
- * the same user, at the same time after the start. A session file has these lines:
+ * the same user, at the same time after the start. The folder's script, {@code exchanges/FOLDER.txt}, has
+ * these lines, where T is the time in seconds after the start:
  * <pre>
  * : text                                 a line of the cluster's scenario
  * T capture user server                  all captured requests of a command
@@ -46,15 +47,15 @@ import wavetank.sim.serve.ServedRun;
  */
 final class ExchangeReplay {
     /**
-     * The captured clusters were 2 s old. Here the session starts 2 s after a snapshot tick, which has no effect on an
-     * empty cluster.
+     * Default age of the simulated cluster at the first request. The captured clusters were about 2 s old; the
+     * simulated one is about 2 s past a periodic snapshot check, which has no effect on an empty cluster.
      */
     private static final long AGE_AT_START = 62_300 * MILLISECOND;
 
     private static final long SETUP_AT = 61 * SECOND;
     private static final long RESPONSE_TIMEOUT = 5 * SECOND;
 
-    /** Time for a server to catch up, in rounds of 2 s, before it can become leader. */
+    /** Time allowed for a server to catch up so that it can become leader. Catch-up proceeds in rounds of 2 s. */
     private static final long CATCH_UP_TIMEOUT = 20 * SECOND;
 
     private static final long PULL_TIME = 100 * MILLISECOND;
@@ -79,7 +80,7 @@ final class ExchangeReplay {
         /** Called after a background command has been interrupted. */
         void onInterrupted(String capture, RealNatsCli.Result result);
 
-        /** Called when a session action cannot be applied to the simulated cluster. */
+        /** Called when an action of the script cannot be applied to the simulated cluster. */
         void onActionFailed(String action, String reason);
     }
 
@@ -227,7 +228,7 @@ final class ExchangeReplay {
             sent.add(send(client, capture + "#" + i, exchange, next));
         }
         fixture.advance(GRACE);
-        if (cli.isEmpty()) { // a session with the real CLI compares its output instead
+        if (cli.isEmpty()) { // with the real CLI, its output is compared instead
             sent.forEach(this::compare);
         }
         client.close();
@@ -416,7 +417,7 @@ final class ExchangeReplay {
     // ---- actions
 
     /**
-     * Applies one session action:
+     * Applies one action of the script:
      * <ul>
      *   <li>{@code kill, start, stop, pause, resume, wipe, restart, lame-duck} followed by servers
      *   <li>{@code place servers leader|-}, {@code place none}: set or clear the placement and leader override

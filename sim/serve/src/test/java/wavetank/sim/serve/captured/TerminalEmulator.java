@@ -23,7 +23,10 @@ final class TerminalEmulator implements ServedRun.Interaction {
     private static final Pattern QUESTION = Pattern.compile("(?m)^\\? ([^\\[(\\n]*)");
     private static final long POLL_NANOS = 2_000_000;
 
-    /** The CLI discards input that arrives before it has read the cursor position. */
+    /**
+     * Time without output before a key is typed. The CLI discards input that arrives before it has read the cursor
+     * position.
+     */
     private static final long PAUSE_NANOS = 40_000_000;
 
     private static final long TIMEOUT_NANOS = 8_000_000_000L;
