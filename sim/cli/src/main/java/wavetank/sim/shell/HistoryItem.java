@@ -41,27 +41,35 @@ record HistoryItem(
                 : withAnswers(entry, answers.stream().map(TextTemplate::literal).toList());
     }
 
-    private static TimelineEntry withAnswers(TimelineEntry e, List<TextTemplate> answers) {
+    private static TimelineEntry withAnswers(TimelineEntry entry, List<TextTemplate> answers) {
         return new TimelineEntry(
-                e.location(), e.trigger(), e.action(), e.forMicros(), e.via(), answers, e.expect(), e.as(), e.note());
+                entry.location(),
+                entry.trigger(),
+                entry.action(),
+                entry.forMicros(),
+                entry.via(),
+                answers,
+                entry.expect(),
+                entry.as(),
+                entry.note());
     }
 
     /**
      * Converts a {@code run} action to {@code show}, so that a failing command does not count as an unmet expectation.
      */
-    static TimelineEntry toExecutable(TimelineEntry e) {
-        if (!(e.action().orElse(null) instanceof Action.Run run)) {
-            return e;
+    static TimelineEntry toExecutable(TimelineEntry entry) {
+        if (!(entry.action().orElse(null) instanceof Action.Run run)) {
+            return entry;
         }
         return new TimelineEntry(
-                e.location(),
-                e.trigger(),
+                entry.location(),
+                entry.trigger(),
                 Optional.of(new Action.Show(run.command())),
-                e.forMicros(),
-                e.via(),
-                e.answers(),
-                e.expect(),
-                e.as(),
-                e.note());
+                entry.forMicros(),
+                entry.via(),
+                entry.answers(),
+                entry.expect(),
+                entry.as(),
+                entry.note());
     }
 }

@@ -54,8 +54,8 @@ final class ShellHelp {
         };
     }
 
-    private static String formatLine(String left, String right) {
-        return String.format(Locale.ROOT, "  %-38s %s", left, right).stripTrailing() + "\n";
+    private static String formatLine(String usage, String description) {
+        return String.format(Locale.ROOT, "  %-38s %s", usage, description).stripTrailing() + "\n";
     }
 
     static Optional<String> forVerb(String verb) {

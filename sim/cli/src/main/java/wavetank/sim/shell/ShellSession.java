@@ -53,8 +53,8 @@ public final class ShellSession {
         BAD_INPUT
     }
 
-    private final String source;
-    private final String file;
+    private final String sourceName;
+    private final String fileName;
     private final Scenario base;
     private final String text;
     private final List<TimelineEntry> timeline;
@@ -62,11 +62,11 @@ public final class ShellSession {
     private final CliStyle style;
     private final SuppressibleOutput output;
     private final Consumer<String> out;
-    private final BiConsumer<String, String> writer;
+    private final BiConsumer<String, String> fileWriter;
     private final List<HistoryItem> history = new ArrayList<>();
     private final List<String> answers = new ArrayList<>();
     private Prompter prompter = Prompter.none();
-    private ProgramRunner programs = ProgramRunner.none();
+    private ProgramRunner programRunner = ProgramRunner.none();
     private long seed;
     private ScenarioRun run;
     private int lineNumber;
@@ -77,25 +77,25 @@ public final class ShellSession {
     /**
      * Creates a session at t0.
      *
-     * @param source the name to show as the file in error messages
+     * @param sourceName the name to show as the file in error messages
      * @param scenario the initial scenario; its timeline runs only on {@code play}
      * @param text the scenario's source text
      * @param output receives the simulation's events
      * @param out receives the shell's own messages
-     * @param writer takes a file name and the contents to write; throws {@link ScenarioException} on failure
+     * @param fileWriter takes a file name and the contents to write; throws {@link ScenarioException} on failure
      */
     public ShellSession(
-            String source,
+            String sourceName,
             Scenario scenario,
             String text,
             long seed,
             CliStyle style,
             RunOutput output,
             Consumer<String> out,
-            BiConsumer<String, String> writer) {
-        this.source = source;
-        this.file = scenario.file();
-        this.base = withoutTimeline(scenario, source);
+            BiConsumer<String, String> fileWriter) {
+        this.sourceName = sourceName;
+        this.fileName = scenario.file();
+        this.base = withoutTimeline(scenario, sourceName);
         this.text = text;
         this.timeline = scenario.timeline();
         this.timelineNodes = YamlReader.read(scenario.file(), text)
@@ -106,7 +106,7 @@ public final class ShellSession {
         this.style = style;
         this.output = new SuppressibleOutput(output);
         this.out = out;
-        this.writer = writer;
+        this.fileWriter = fileWriter;
         this.run = startRun();
         output.onRunStarted(seed);
     }
@@ -125,23 +125,23 @@ public final class ShellSession {
                 .buildOrThrow();
     }
 
-    /** Returns a copy without a timeline and with {@code source} as its file name. */
-    private static Scenario withoutTimeline(Scenario scenario, String source) {
-        return scenario.toBuilder().timeline(List.of()).file(source).build();
+    /** Returns a copy without a timeline and with {@code sourceName} as its file name. */
+    private static Scenario withoutTimeline(Scenario scenario, String sourceName) {
+        return scenario.toBuilder().timeline(List.of()).file(sourceName).build();
     }
 
     private ScenarioRun startRun() {
-        ScenarioRun started = new ScenarioRun(base, seed, style, output);
-        started.recordElections();
-        started.setPrompterFactory(stdout -> new RecordingPrompter(prompter, stdout, answers));
+        ScenarioRun newRun = new ScenarioRun(base, seed, style, output);
+        newRun.recordElections();
+        newRun.setPrompterFactory(stdout -> new RecordingPrompter(prompter, stdout, answers));
         output.setMuted(true);
         try {
-            started.startInteractive();
+            newRun.startInteractive();
         } catch (ScenarioException e) {
-            throw new ScenarioException(file, e.location(), e.problem());
+            throw new ScenarioException(fileName, e.location(), e.problem());
         }
         output.setMuted(false);
-        return started;
+        return newRun;
     }
 
     /** Sets the prompter for subsequent commands. */
@@ -153,8 +153,8 @@ public final class ShellSession {
      * Sets the runner for external programs. Only typed commands may use it; commands from a scenario's timeline never
      * do.
      */
-    public void setPrograms(ProgramRunner runner) {
-        programs = runner;
+    public void setProgramRunner(ProgramRunner runner) {
+        programRunner = runner;
     }
 
     /** Sets whether input lines are echoed in the output, as in {@code run}. The default is true. */
@@ -232,7 +232,7 @@ public final class ShellSession {
             case "help" -> printHelp(argument);
             case "history" -> printHistory();
             case "save" -> save(argument, offset);
-            case "seed" -> seed(argument, offset);
+            case "seed" -> showOrChangeSeed(argument, offset);
             case "rewind" -> rewind(argument, offset);
             case "undo" -> undo();
             case "step" -> step(argument, offset);
@@ -252,31 +252,31 @@ public final class ShellSession {
     }
 
     private ScenarioException error(int offset, String problem) {
-        return new ScenarioException(source, new SourceLocation(lineNumber, Math.max(0, offset) + 1), problem);
+        return new ScenarioException(sourceName, new SourceLocation(lineNumber, Math.max(0, offset) + 1), problem);
     }
 
     // Executing entries
 
     private void runEntry(String line) {
-        ActionLineParser.ParsedEntry parsed = run.parseLine(source, lineNumber, line);
+        ActionLineParser.ParsedEntry parsed = run.parseLine(sourceName, lineNumber, line);
         runEntry(line.strip(), parsed.entry(), parsed.node());
     }
 
     private void runEntry(String line, TimelineEntry entry, YamlNode node) {
         TimelineEntry executable = HistoryItem.toExecutable(entry);
         long start = run.time();
-        long failures = run.result().unmetCount();
+        long previousUnmetCount = run.result().unmetCount();
         answers.clear();
         output.suppressEcho(echo ? "" : line.replaceFirst("^advance\\s+", "wait "));
         try {
-            run.setPrograms(line.equals(PLAY) ? ProgramRunner.none() : programs);
+            run.setPrograms(line.equals(PLAY) ? ProgramRunner.none() : programRunner);
             run.execute(executable);
         } catch (ScenarioException e) {
             replayHistory();
             throw e;
         }
         boolean isCommand = executable.action().orElse(null) instanceof Action.Show;
-        boolean failed = run.result().unmetCount() > failures || (isCommand && run.lastExit() != 0);
+        boolean failed = run.result().unmetCount() > previousUnmetCount || (isCommand && run.lastExit() != 0);
         HistoryItem item = new HistoryItem(line, executable, node, answers, start, run.time(), failed);
         history.add(item);
         run.replaceLastEntry(item.forReplay());
@@ -297,7 +297,7 @@ public final class ShellSession {
                             : "");
             String line = "advance " + DurationFormat.format(elapsed).replace("µ", "u");
             ActionLineParser.ParsedEntry parsed =
-                    ActionLineParser.parse(source, lineNumber, line, base, ActionLineParser.KnownAssets.NONE);
+                    ActionLineParser.parse(sourceName, lineNumber, line, base, ActionLineParser.KnownAssets.NONE);
             history.add(new HistoryItem(line, parsed.entry(), parsed.node(), List.of(), start, run.time(), false));
         }
     }
@@ -383,9 +383,9 @@ public final class ShellSession {
             runEntry("advance " + DurationFormat.format(remaining).replace("µ", "u"));
             output.setMuted(false);
         }
-        String discarded = "; " + (previousSize - kept.size()) + " of " + previousSize + " lines undone";
-        out.accept(
-                "now at " + DurationFormat.format(run.time()) + (previousSize == kept.size() ? "" : discarded) + "\n");
+        String undoneSuffix = "; " + (previousSize - kept.size()) + " of " + previousSize + " lines undone";
+        out.accept("now at " + DurationFormat.format(run.time()) + (previousSize == kept.size() ? "" : undoneSuffix)
+                + "\n");
     }
 
     private void undo() {
@@ -397,7 +397,7 @@ public final class ShellSession {
         out.accept("undone: " + last.text() + "; now at " + DurationFormat.format(run.time()) + "\n");
     }
 
-    private void seed(String argument, int offset) {
+    private void showOrChangeSeed(String argument, int offset) {
         if (argument.isEmpty()) {
             out.accept("seed " + seed + "\n");
             return;
@@ -406,11 +406,11 @@ public final class ShellSession {
             throw error(offset, "invalid seed '" + argument + "': expected a non-negative integer");
         }
         seed = Long.parseLong(argument);
-        List<HistoryItem> previous = new ArrayList<>(history);
+        List<HistoryItem> previousHistory = new ArrayList<>(history);
         history.clear();
         run = startRun();
         output.setMuted(true);
-        previous.forEach(item -> runEntry(item.text(), item.forReplay(), item.node()));
+        previousHistory.forEach(item -> runEntry(item.text(), item.forReplay(), item.node()));
         output.setMuted(false);
         out.accept("seed " + seed + ": history replayed; now at " + DurationFormat.format(run.time()) + "\n");
     }
@@ -425,16 +425,16 @@ public final class ShellSession {
     }
 
     private void save(String name, int offset) {
-        String file = unquote(name, offset);
-        if (file.isEmpty()) {
+        String fileName = unquote(name, offset);
+        if (fileName.isEmpty()) {
             throw error(offset, "'save' requires a file name, as in 'save session.yaml'");
         }
         try {
-            writer.accept(file, SessionWriter.toYaml(text, seed, history, run.time()));
+            fileWriter.accept(fileName, SessionWriter.toYaml(text, seed, history, run.time()));
         } catch (ScenarioException e) {
-            throw error(offset, "'" + file + "' " + e.problem());
+            throw error(offset, "'" + fileName + "' " + e.problem());
         }
-        out.accept("saved: ./wavetank run " + ShellWords.quote(file) + "\n");
+        out.accept("saved: ./wavetank run " + ShellWords.quote(fileName) + "\n");
     }
 
     private String unquote(String name, int offset) {

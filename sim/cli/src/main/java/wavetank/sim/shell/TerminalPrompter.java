@@ -66,14 +66,14 @@ public final class TerminalPrompter implements Prompter {
      * are disabled, so Ctrl-C arrives as a key instead of ending the process.
      */
     private <T> T inRawMode(Interaction<T> interaction) throws AbortedException {
-        Attributes saved = terminal.enterRawMode();
+        Attributes savedAttributes = terminal.enterRawMode();
         try {
             Attributes attributes = terminal.getAttributes();
             attributes.setLocalFlag(Attributes.LocalFlag.ISIG, false);
             terminal.setAttributes(attributes);
             return interaction.run();
         } finally {
-            terminal.setAttributes(saved);
+            terminal.setAttributes(savedAttributes);
         }
     }
 
@@ -198,16 +198,16 @@ public final class TerminalPrompter implements Prompter {
 
     private String promptSelect(Select question) throws AbortedException {
         StringBuilder filter = new StringBuilder();
-        List<String> visible = question.options();
-        int focus = Math.max(0, visible.indexOf(question.defaultOption()));
+        List<String> matchingOptions = question.options();
+        int focus = Math.max(0, matchingOptions.indexOf(question.defaultOption()));
         boolean helpShown = question.help().isEmpty();
         while (true) {
-            int lines = draw(question.message(), helpShown, filter, visible, focus);
+            int lines = drawSelectPrompt(question.message(), helpShown, filter, matchingOptions, focus);
             int key = readKey(false);
-            if (isEnter(key) && !visible.isEmpty()) {
+            if (isEnter(key) && !matchingOptions.isEmpty()) {
                 erase(lines);
-                printFinalLine(question.message(), " " + visible.get(focus));
-                return visible.get(focus);
+                printFinalLine(question.message(), " " + matchingOptions.get(focus));
+                return matchingOptions.get(focus);
             }
             if (key == '?' && !helpShown) {
                 erase(lines);
@@ -216,10 +216,10 @@ public final class TerminalPrompter implements Prompter {
             }
             if (key == UP || key == DOWN) {
                 int step = key == UP ? -1 : 1;
-                focus = visible.isEmpty() ? 0 : Math.floorMod(focus + step, visible.size());
+                focus = matchingOptions.isEmpty() ? 0 : Math.floorMod(focus + step, matchingOptions.size());
             } else if (!isEnter(key)) {
                 applyKey(filter, key);
-                visible = filterOptions(question.options(), filter.toString());
+                matchingOptions = filterOptions(question.options(), filter.toString());
                 focus = 0;
             }
             erase(lines);
@@ -234,17 +234,18 @@ public final class TerminalPrompter implements Prompter {
     }
 
     /** Draws a select prompt and returns the number of lines written. */
-    private int draw(String message, boolean helpShown, StringBuilder filter, List<String> visible, int focus) {
+    private int drawSelectPrompt(
+            String message, boolean helpShown, StringBuilder filter, List<String> matchingOptions, int focus) {
         String hint = helpShown
                 ? "[Use arrows to move, type to filter]"
                 : "[Use arrows to move, type to filter, ? for more help]";
         List<String> lines = new ArrayList<>();
         lines.add(theme.questionIcon() + theme.message(message) + (filter.length() == 0 ? "" : " " + filter) + "  "
                 + theme.hint(hint));
-        int page = Math.max(1, Math.min(visible.size(), height() - RESERVED_ROWS));
-        int first = Math.max(0, Math.min(focus - page / 2, visible.size() - page));
-        for (int i = first; i < Math.min(first + page, visible.size()); i++) {
-            lines.add(theme.option(visible.get(i), i == focus));
+        int pageSize = Math.max(1, Math.min(matchingOptions.size(), height() - RESERVED_ROWS));
+        int first = Math.max(0, Math.min(focus - pageSize / 2, matchingOptions.size() - pageSize));
+        for (int i = first; i < Math.min(first + pageSize, matchingOptions.size()); i++) {
+            lines.add(theme.option(matchingOptions.get(i), i == focus));
         }
         write(ERASE_LINE + String.join("\r\n", lines) + "\r\n");
         return lines.size();

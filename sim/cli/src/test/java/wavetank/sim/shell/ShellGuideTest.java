@@ -33,7 +33,8 @@ final class ShellGuideTest {
                 start(SCENARIO.matcher(page).results().findFirst().orElseThrow().group(1));
         String expected = TRANSCRIPT
                 .matcher(page)
-                .replaceAll(block -> Matcher.quoteReplacement("```text\n" + enter(session, block.group(1)) + "\n```"));
+                .replaceAll(block ->
+                        Matcher.quoteReplacement("```text\n" + replayTranscript(session, block.group(1)) + "\n```"));
         if (Boolean.getBoolean("golden.rewrite")) {
             Files.writeString(PAGE, expected);
         }
@@ -51,7 +52,7 @@ final class ShellGuideTest {
     }
 
     /** Executes the input lines of a transcript and returns the transcript that they actually produce. */
-    private String enter(ShellSession session, String transcript) {
+    private String replayTranscript(ShellSession session, String transcript) {
         out.setLength(0);
         INPUT_LINE.matcher(transcript).results().forEach(input -> {
             out.append(DurationFormat.format(session.time()))

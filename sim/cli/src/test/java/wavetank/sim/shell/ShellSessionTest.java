@@ -116,10 +116,10 @@ class ShellSessionTest {
     @Test
     void undoAfterStepsRestoresTimeAndHistory() {
         ShellSession session = execute(session(BASE), "partition n5", "heal F1", "advance 1s", "step 3");
-        long stepped = session.time();
-        assertThat(stepped).isGreaterThan(1_000_000);
+        long timeAfterSteps = session.time();
+        assertThat(timeAfterSteps).isGreaterThan(1_000_000);
         execute(session, "kill n1", "undo");
-        assertThat(out).endsWith("undone: kill n1; now at " + DurationFormat.format(stepped) + "\n");
+        assertThat(out).endsWith("undone: kill n1; now at " + DurationFormat.format(timeAfterSteps) + "\n");
         assertThat(session.status()).isEqualTo(ShellSession.Status.OK);
         execute(session, "save s.yaml");
         assertThat(files.get("s.yaml")).doesNotContain("kill");

@@ -69,7 +69,7 @@ class TerminalPrompterTest {
     }
 
     @Test
-    void aQuestionMarkShowsTheHelpOfAList() throws Exception {
+    void questionMarkShowsHelpInSelectPrompt() throws Exception {
         Prompter.Select storage =
                 new Prompter.Select("Storage", List.of("file", "memory"), "", "Where messages are stored");
         assertThat(prompterWithKeys("?\u001b[B\r").select(storage)).isEqualTo("memory");

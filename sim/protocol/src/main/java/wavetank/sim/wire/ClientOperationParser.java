@@ -17,9 +17,9 @@ public final class ClientOperationParser {
     /** NATS {@code MAX_PAYLOAD_SIZE}. */
     public static final int MAX_PAYLOAD = 1 << 20;
 
-    private static final String UNKNOWN = "Unknown Protocol Operation";
-    private static final String TOO_LONG = "maximum control line exceeded";
-    private static final String TOO_LARGE = "Maximum Payload Violation";
+    private static final String UNKNOWN_OPERATION = "Unknown Protocol Operation";
+    private static final String CONTROL_LINE_TOO_LONG = "maximum control line exceeded";
+    private static final String PAYLOAD_TOO_LARGE = "Maximum Payload Violation";
     private static final String NO_ERROR_MESSAGE = "";
     private static final byte[] NO_BYTES = new byte[0];
     private static final byte[] PUB = ascii("PUB");
@@ -39,7 +39,7 @@ public final class ClientOperationParser {
     private static final int INITIAL_CAPACITY = 512;
 
     /** Maximum length in bytes of a {@code CONNECT} line, which may carry a token or a signature. */
-    private static final int MAX_CONNECT = 32_768;
+    private static final int MAX_CONNECT_LINE = 32_768;
 
     private byte[] buffer = new byte[INITIAL_CAPACITY];
     private int start;
@@ -109,8 +109,8 @@ public final class ClientOperationParser {
             lineFeed++;
         }
         int length = lineFeed - start;
-        if (length > MAX_CONTROL_LINE && !(isConnect() && length <= MAX_CONNECT)) {
-            fail(TOO_LONG, out);
+        if (length > MAX_CONTROL_LINE && !(isConnect() && length <= MAX_CONNECT_LINE)) {
+            fail(CONTROL_LINE_TOO_LONG, out);
             return false;
         }
         if (lineFeed == end) {
@@ -129,7 +129,7 @@ public final class ClientOperationParser {
      */
     private boolean rejectUnknownOperation(Consumer<ClientOperation> out) {
         if (end > start && "CPSUH+-I".indexOf(Character.toUpperCase((char) (buffer[start] & 0xff))) < 0) {
-            fail(UNKNOWN, out);
+            fail(UNKNOWN_OPERATION, out);
         }
         return false;
     }
@@ -158,7 +158,7 @@ public final class ClientOperationParser {
         } else if (!isOperation(OK)
                 && !isOperation(ERR)
                 && !isOperation(INFO)) { // +OK, -ERR and INFO from a client are accepted and ignored.
-            fail(UNKNOWN, out);
+            fail(UNKNOWN_OPERATION, out);
         }
     }
 
@@ -267,7 +267,7 @@ public final class ClientOperationParser {
         if (total < 0 || headers < 0 || headers > total) {
             fail(NO_ERROR_MESSAGE, out);
         } else if (total > MAX_PAYLOAD) {
-            fail(TOO_LARGE, out);
+            fail(PAYLOAD_TOO_LARGE, out);
         } else {
             headerSize = (int) headers;
             totalSize = (int) total;
@@ -283,17 +283,17 @@ public final class ClientOperationParser {
         if (end <= payloadEnd) {
             return false;
         }
-        int lineEnd = buffer[payloadEnd] == '\r' ? 2 : 1;
-        if (end < payloadEnd + lineEnd) {
+        int terminatorLength = buffer[payloadEnd] == '\r' ? 2 : 1;
+        if (end < payloadEnd + terminatorLength) {
             return false;
         }
-        if (buffer[payloadEnd + lineEnd - 1] != '\n') {
-            fail(UNKNOWN, out);
+        if (buffer[payloadEnd + terminatorLength - 1] != '\n') {
+            fail(UNKNOWN_OPERATION, out);
             return false;
         }
         byte[] headers = headerSize == 0 ? NO_BYTES : Arrays.copyOfRange(buffer, start, start + headerSize);
         byte[] body = Arrays.copyOfRange(buffer, start + headerSize, payloadEnd);
-        start = payloadEnd + lineEnd;
+        start = payloadEnd + terminatorLength;
         awaitsPayload = false;
         out.accept(new ClientOperation.Publish(subject, reply, headers, body));
         return true;

@@ -36,9 +36,15 @@ public final class ClientOperationWriter {
     }
 
     private static void writePublish(ByteArrayOutputStream out, ClientOperation.Publish p) {
-        boolean plain = p.headers().length == 0;
-        writeUtf8(out, (plain ? "PUB " : "HPUB ") + p.subject() + (p.reply().isEmpty() ? " " : " " + p.reply() + " "));
-        writeUtf8(out, (plain ? "" : p.headers().length + " ") + (p.headers().length + p.body().length) + "\r\n");
+        boolean withoutHeaders = p.headers().length == 0;
+        writeUtf8(
+                out,
+                (withoutHeaders ? "PUB " : "HPUB ")
+                        + p.subject()
+                        + (p.reply().isEmpty() ? " " : " " + p.reply() + " "));
+        writeUtf8(
+                out,
+                (withoutHeaders ? "" : p.headers().length + " ") + (p.headers().length + p.body().length) + "\r\n");
         out.writeBytes(p.headers());
         out.writeBytes(p.body());
     }

@@ -11,8 +11,8 @@ public final class OutboundBuffer {
     private static final VarHandle LONG_VIEW =
             MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
-    private static final long PRIME = 0x100000001b3L;
-    private static final long BASIS = 0xcbf29ce484222325L;
+    private static final long FNV_PRIME = 0x100000001b3L;
+    private static final long FNV_OFFSET_BASIS = 0xcbf29ce484222325L;
     private static final byte[] LINE_END = {'\r', '\n'};
     private static final byte[] PING = ascii("PING\r\n");
     private static final byte[] PONG = ascii("PONG\r\n");
@@ -22,7 +22,7 @@ public final class OutboundBuffer {
     private final Runnable onNonEmpty;
     private byte[] bytes = new byte[INITIAL_CAPACITY];
     private int size;
-    private long digest = BASIS;
+    private long digest = FNV_OFFSET_BASIS;
 
     /**
      * Creates an empty buffer.
@@ -92,8 +92,8 @@ public final class OutboundBuffer {
     /** Writes {@code MSG}, or {@code HMSG} if there is a header block. {@code reply} may be empty. */
     public void message(String subject, String sid, String reply, byte[] headers, byte[] body) {
         int start = size;
-        boolean plain = headers.length == 0;
-        appendUtf8(plain ? "MSG " : "HMSG ");
+        boolean withoutHeaders = headers.length == 0;
+        appendUtf8(withoutHeaders ? "MSG " : "HMSG ");
         appendUtf8(subject);
         appendUtf8(" ");
         appendUtf8(sid);
@@ -101,7 +101,7 @@ public final class OutboundBuffer {
             appendUtf8(" ");
             appendUtf8(reply);
         }
-        if (!plain) {
+        if (!withoutHeaders) {
             appendUtf8(" ");
             appendUtf8(Integer.toString(headers.length));
         }
@@ -118,16 +118,16 @@ public final class OutboundBuffer {
      * Adds the operation that starts at {@code start} to the digest, and notifies the listener if the buffer was empty.
      */
     private void finishOperation(int start) {
-        long sum = digest;
+        long hash = digest;
         int position = start;
         for (; position + Long.BYTES <= size; position += Long.BYTES) {
-            sum = (sum ^ (long) LONG_VIEW.get(bytes, position)) * PRIME;
-            sum ^= sum >>> 32;
+            hash = (hash ^ (long) LONG_VIEW.get(bytes, position)) * FNV_PRIME;
+            hash ^= hash >>> 32;
         }
         for (; position < size; position++) {
-            sum = (sum ^ bytes[position]) * PRIME;
+            hash = (hash ^ bytes[position]) * FNV_PRIME;
         }
-        digest = sum;
+        digest = hash;
         if (start == 0) {
             onNonEmpty.run();
         }

@@ -36,8 +36,12 @@ final class ClientOperationParserTest {
     private static List<String> read(byte[] bytes, int chunkSize) {
         ClientOperationParser parser = new ClientOperationParser();
         List<String> operations = new ArrayList<>();
-        for (int at = 0; at < bytes.length; at += chunkSize) {
-            parser.parse(bytes, at, Math.min(chunkSize, bytes.length - at), c -> operations.add(describe(c)));
+        for (int offset = 0; offset < bytes.length; offset += chunkSize) {
+            parser.parse(
+                    bytes,
+                    offset,
+                    Math.min(chunkSize, bytes.length - offset),
+                    operation -> operations.add(describe(operation)));
         }
         return operations;
     }
@@ -83,7 +87,9 @@ final class ClientOperationParserTest {
             @ForAll("protocolFragments") @Size(max = 12) List<String> parts,
             @ForAll @IntRange(min = 1, max = 9) int chunkSize) {
         List<String> operations = read(bytes(String.join("", parts)), chunkSize);
-        long errors = operations.stream().filter(c -> c.startsWith("Malformed")).count();
+        long errors = operations.stream()
+                .filter(operation -> operation.startsWith("Malformed"))
+                .count();
         assertThat(errors).isLessThanOrEqualTo(1);
         if (errors == 1) {
             assertThat(operations.get(operations.size() - 1)).startsWith("Malformed");
@@ -126,9 +132,9 @@ final class ClientOperationParserTest {
     void rejectsOverlongControlLineOnce() {
         ClientOperationParser parser = new ClientOperationParser();
         List<ClientOperation> operations = new ArrayList<>();
-        byte[] flood = bytes("SUB " + "a".repeat(5_000));
-        parser.parse(flood, 0, flood.length, operations::add);
-        parser.parse(flood, 0, flood.length, operations::add);
+        byte[] overlongLine = bytes("SUB " + "a".repeat(5_000));
+        parser.parse(overlongLine, 0, overlongLine.length, operations::add);
+        parser.parse(overlongLine, 0, overlongLine.length, operations::add);
         assertThat(operations).containsExactly(new ClientOperation.Malformed("maximum control line exceeded"));
     }
 }

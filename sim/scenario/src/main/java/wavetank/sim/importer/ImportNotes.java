@@ -33,13 +33,13 @@ final class ImportNotes implements CommentSource {
                 .add(name);
     }
 
-    /** Adds an inline comment for the item that {@link CommentSource#inline} identifies by this key. */
+    /** Adds an inline comment for the item that {@link CommentSource#inlineComment} identifies by this key. */
     void addInline(String key, String text) {
         inlineComments.computeIfAbsent(key, unused -> new ArrayList<>()).add(text);
     }
 
     @Override
-    public List<String> above(String section) {
+    public List<String> commentsAbove(String section) {
         List<String> lines = new ArrayList<>();
         notes.forEach((note, names) -> {
             if (note.section().equals(section)) {
@@ -50,7 +50,7 @@ final class ImportNotes implements CommentSource {
     }
 
     @Override
-    public String inline(String key) {
+    public String inlineComment(String key) {
         return String.join("; ", inlineComments.getOrDefault(key, List.of()));
     }
 

@@ -108,7 +108,7 @@ public final class ScenarioImporter {
         StringBuilder text = new StringBuilder();
         down.forEach(name ->
                 notes.add(TIMELINE, "servers killed at the start because they were down during the capture", name));
-        notes.above(TIMELINE).forEach(note -> text.append(ScenarioWriter.formatComment(note)));
+        notes.commentsAbove(TIMELINE).forEach(note -> text.append(ScenarioWriter.formatComment(note)));
         text.append("timeline:\n");
         down.forEach(name -> text.append("  - {kill: ").append(name).append("}\n"));
         return text.append("show: [nats server report jetstream, nats stream report]\n")

@@ -17,10 +17,10 @@ import wavetank.sim.scenario.TimelineEntry;
  * The way in which a run fails, without times or servers, so that the failures of different runs can be compared.
  *
  * @param descriptions one description per failure, most severe first, such as {@code VIOLATION S4 leader completeness}
- * @param at time in µs since t0 of the violation that ended the run, or of the end of the run
+ * @param timeMicros time in µs since t0 of the violation that ended the run, or of the end of the run
  * @param injectedFaults the faults that the nemesis had injected, as {@code faults} entries
  */
-public record RunFailure(List<String> descriptions, long at, List<TimelineEntry> injectedFaults) {
+public record RunFailure(List<String> descriptions, long timeMicros, List<TimelineEntry> injectedFaults) {
     public RunFailure {
         descriptions = List.copyOf(descriptions);
         injectedFaults = List.copyOf(injectedFaults);
@@ -70,7 +70,7 @@ public record RunFailure(List<String> descriptions, long at, List<TimelineEntry>
     }
 
     /** Returns whether this failure has the same most severe description as {@code other} and no additional ones. */
-    boolean matches(RunFailure other) {
+    boolean reproduces(RunFailure other) {
         return summary().equals(other.summary()) && other.descriptions.containsAll(descriptions);
     }
 }

@@ -39,7 +39,7 @@ public final class ScenarioShrinker {
     private final TrialRunner trialRunner;
     private final int maxTrials;
 
-    private final Set<String> tried = new TreeSet<>();
+    private final Set<String> triedScenarios = new TreeSet<>();
 
     /**
      * Creates a shrinker for one failure.
@@ -58,7 +58,7 @@ public final class ScenarioShrinker {
 
     /** Returns the number of candidate scenarios tried so far. */
     public int trialCount() {
-        return tried.size();
+        return triedScenarios.size();
     }
 
     /**
@@ -68,9 +68,9 @@ public final class ScenarioShrinker {
      */
     public String shrink(String text) {
         YamlNode root = rewrite(YamlReader.read(file, text).orElseThrow(), List.of("seed"), ImmutableMap.of());
-        YamlNode explicit =
+        YamlNode withoutNemesis =
                 failure.injectedFaults().isEmpty() ? root : firstFailingOr(root, List.of(withExplicitFaults(root)));
-        YamlNode shortened = firstFailingOr(explicit, earlyEndings(explicit));
+        YamlNode shortened = firstFailingOr(withoutNemesis, shorterRuns(withoutNemesis));
         YamlNode smallest = new TreeShrinker(this::firstFailing, GUARANTEE_KEYS).shrink(shortened);
         return YamlWriter.write(smallest, List.of(), ImmutableMap.of("seed", YamlWriter.parse(Long.toString(seed))));
     }
@@ -84,8 +84,8 @@ public final class ScenarioShrinker {
     }
 
     /** Returns variants that end at the failure or skip settling, which makes all later trials shorter. */
-    private List<YamlNode> earlyEndings(YamlNode root) {
-        YamlNode failureTime = YamlWriter.parse(DurationFormat.formatCompact(failure.at() + 1));
+    private List<YamlNode> shorterRuns(YamlNode root) {
+        YamlNode failureTime = YamlWriter.parse(DurationFormat.formatCompact(failure.timeMicros() + 1));
         YamlNode no = YamlWriter.parse("no");
         return List.of(
                 rewrite(root, List.of(), ImmutableMap.of("run for", failureTime, "settle", no)),
@@ -108,9 +108,9 @@ public final class ScenarioShrinker {
     private OptionalInt firstFailing(List<YamlNode> candidates) {
         List<BooleanSupplier> trials = new ArrayList<>();
         List<Integer> indexes = new ArrayList<>();
-        for (int i = 0; i < candidates.size() && tried.size() < maxTrials; i++) {
+        for (int i = 0; i < candidates.size() && triedScenarios.size() < maxTrials; i++) {
             String text = YamlWriter.write(candidates.get(i), List.of(), ImmutableMap.of());
-            if (tried.add(text)) {
+            if (triedScenarios.add(text)) {
                 indexes.add(i);
                 trials.add(() -> reproducesFailure(text));
             }
@@ -123,7 +123,7 @@ public final class ScenarioShrinker {
         try {
             Scenario scenario = ScenarioReader.read(file, text, Optional.empty());
             return RunFailure.find(scenario, seed)
-                    .filter(found -> found.matches(failure))
+                    .filter(found -> found.reproduces(failure))
                     .isPresent();
         } catch (ScenarioException e) {
             return false;

@@ -41,11 +41,11 @@ final class TreeShrinker {
     /** Returns the smallest failing tree found. */
     YamlNode shrink(YamlNode tree) {
         YamlNode smallest = tree;
-        YamlNode before;
+        YamlNode previous;
         do {
-            before = smallest;
-            smallest = shrinkContainer(before, embed -> embed);
-        } while (smallest != before);
+            previous = smallest;
+            smallest = shrinkContainer(previous, embed -> embed);
+        } while (smallest != previous);
         return smallest;
     }
 
@@ -69,15 +69,16 @@ final class TreeShrinker {
      * Shrinks either the scalar children or the map and list children. The caller shrinks scalars first, because run
      * length and server count determine the cost of every later trial.
      */
-    private YamlNode shrinkChildren(YamlNode value, UnaryOperator<YamlNode> embed, boolean scalars) {
+    private YamlNode shrinkChildren(YamlNode value, UnaryOperator<YamlNode> embed, boolean scalarChildren) {
         YamlNode smallest = value;
         for (int i = 0; i < YamlTreeEditor.count(smallest); i++) {
-            int part = i;
+            int childIndex = i;
             YamlNode parent = smallest;
-            YamlNode old = YamlTreeEditor.get(parent, part);
-            if (old.isScalar() == scalars && !hasProtectedKey(parent, part, part + 1)) {
-                YamlNode shrunk = shrink(old, other -> embed.apply(YamlTreeEditor.with(parent, part, other)));
-                smallest = shrunk == old ? smallest : YamlTreeEditor.with(parent, part, shrunk);
+            YamlNode child = YamlTreeEditor.get(parent, childIndex);
+            if (child.isScalar() == scalarChildren && !hasProtectedKey(parent, childIndex, childIndex + 1)) {
+                YamlNode shrunk =
+                        shrink(child, replacement -> embed.apply(YamlTreeEditor.with(parent, childIndex, replacement)));
+                smallest = shrunk == child ? smallest : YamlTreeEditor.with(parent, childIndex, shrunk);
             }
         }
         return smallest;
@@ -85,16 +86,16 @@ final class TreeShrinker {
 
     private YamlNode removeChildren(YamlNode value, UnaryOperator<YamlNode> embed) {
         YamlNode smallest = value;
-        for (int size = YamlTreeEditor.count(value); size > 0; size /= 2) {
+        for (int chunkSize = YamlTreeEditor.count(value); chunkSize > 0; chunkSize /= 2) {
             int from = 0;
             while (from < YamlTreeEditor.count(smallest)) {
                 List<YamlNode> candidates = new ArrayList<>();
                 List<Integer> positions = new ArrayList<>();
-                for (int at = from; at < YamlTreeEditor.count(smallest); at += size) {
-                    int to = Math.min(at + size, YamlTreeEditor.count(smallest));
-                    if (!hasProtectedKey(smallest, at, to)) {
-                        candidates.add(YamlTreeEditor.without(smallest, at, to));
-                        positions.add(at);
+                for (int chunkStart = from; chunkStart < YamlTreeEditor.count(smallest); chunkStart += chunkSize) {
+                    int to = Math.min(chunkStart + chunkSize, YamlTreeEditor.count(smallest));
+                    if (!hasProtectedKey(smallest, chunkStart, to)) {
+                        candidates.add(YamlTreeEditor.without(smallest, chunkStart, to));
+                        positions.add(chunkStart);
                     }
                 }
                 OptionalInt found = firstFailing(candidates, embed);
@@ -106,7 +107,8 @@ final class TreeShrinker {
     }
 
     private boolean hasProtectedKey(YamlNode value, int from, int to) {
-        return IntStream.range(from, to).anyMatch(part -> protectedKeys.contains(YamlTreeEditor.key(value, part)));
+        return IntStream.range(from, to)
+                .anyMatch(childIndex -> protectedKeys.contains(YamlTreeEditor.key(value, childIndex)));
     }
 
     private YamlNode shrinkScalar(YamlNode value, UnaryOperator<YamlNode> embed) {

@@ -36,7 +36,7 @@ final class TreeShrinkerTest {
     }
 
     @Test
-    void keepsOnlyWhatFailureNeeds() {
+    void keepsOnlyNodesNeededToReproduceTheFailure() {
         String text = "{a: [1, x, y, {b: z, c: [k, l]}, w], d: {e: f}, g: h}";
         assertThat(shrink(text, t -> t.contains("k") && t.contains("w"))).isEqualTo("a: [[k], w]\n");
     }

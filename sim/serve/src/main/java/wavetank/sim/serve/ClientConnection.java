@@ -23,7 +23,7 @@ import wavetank.sim.wire.OutboundBuffer;
  * outbound buffer.
  */
 final class ClientConnection implements ProtocolClient.Receiver {
-    private static final String CONTROL = "$WAVETANK.CTL.";
+    private static final String CONTROL_PREFIX = "$WAVETANK.CTL.";
     private static final String SYSTEM_ACCOUNT = "$SYS";
     private static final String USER_INFO = "$SYS.REQ.USER.INFO";
     private static final String RESERVED_QUEUE = "_sys_";
@@ -31,15 +31,15 @@ final class ClientConnection implements ProtocolClient.Receiver {
 
     private static final String CLIENT_CLOSED = "Client Closed";
     private static final String AUTH_TIMEOUT = "Authentication Timeout";
-    private static final String STALE = "Stale Connection";
+    private static final String STALE_CONNECTION = "Stale Connection";
 
     /**
      * Close reasons that monitoring reports, by protocol error (NATS {@code ClosedState}). All other errors are
      * reported as a protocol violation.
      */
     private static final Map<String, String> CLOSE_REASONS = Map.of(
-            STALE,
-            STALE,
+            STALE_CONNECTION,
+            STALE_CONNECTION,
             "maximum control line exceeded",
             "Maximum Control Line Exceeded",
             "Maximum Payload Violation",
@@ -83,7 +83,7 @@ final class ClientConnection implements ProtocolClient.Receiver {
     private boolean firstPingSeen;
     private boolean closed;
     private int pingsOutstanding;
-    private boolean active;
+    private boolean activeSinceLastPingTimer;
     private List<String> knownAddresses = List.of();
     private boolean lameDuckAnnounced;
 
@@ -145,11 +145,11 @@ final class ClientConnection implements ProtocolClient.Receiver {
         }
         if (client == null) {
             closeWithError(AUTH_TIMEOUT);
-        } else if (active) {
-            active = false;
+        } else if (activeSinceLastPingTimer) {
+            activeSinceLastPingTimer = false;
             pingsOutstanding = 0;
         } else if (pingsOutstanding >= MAX_PINGS_OUT) {
-            closeWithError(STALE);
+            closeWithError(STALE_CONNECTION);
         } else {
             pingsOutstanding++;
             out.ping();
@@ -196,10 +196,10 @@ final class ClientConnection implements ProtocolClient.Receiver {
     }
 
     private void closeClient(String reason) {
-        ProtocolClient authenticated = client;
+        ProtocolClient authenticatedClient = client;
         client = null;
-        if (authenticated != null) {
-            authenticated.close(reason);
+        if (authenticatedClient != null) {
+            authenticatedClient.close(reason);
         }
     }
 
@@ -227,27 +227,27 @@ final class ClientConnection implements ProtocolClient.Receiver {
         if (closed) {
             return;
         }
-        active = true;
-        ProtocolClient authenticated = client;
+        activeSinceLastPingTimer = true;
+        ProtocolClient authenticatedClient = client;
         if (command instanceof ClientOperation.Connect connect) {
             handleConnect(connect.options());
         } else if (command instanceof ClientOperation.Malformed malformed) {
             closeWithError(
-                    authenticated == null && !malformed.error().isEmpty()
+                    authenticatedClient == null && !malformed.error().isEmpty()
                             ? "Authorization Violation"
                             : malformed.error());
-        } else if (authenticated == null) {
+        } else if (authenticatedClient == null) {
             closeWithError("Authorization Violation");
         } else if (command instanceof ClientOperation.Ping) {
             handlePing();
         } else if (command instanceof ClientOperation.Pong) {
             pingsOutstanding = 0;
         } else if (command instanceof ClientOperation.Publish publish) {
-            handlePublish(authenticated, publish);
+            handlePublish(authenticatedClient, publish);
         } else if (command instanceof ClientOperation.Subscribe subscribe) {
-            handleSubscribe(authenticated, subscribe);
+            handleSubscribe(authenticatedClient, subscribe);
         } else if (command instanceof ClientOperation.Unsubscribe unsubscribe) {
-            authenticated.unsubscribe(unsubscribe.sid(), unsubscribe.max());
+            authenticatedClient.unsubscribe(unsubscribe.sid(), unsubscribe.max());
             sendOk();
         } else {
             throw new AssertionError(command);
@@ -255,26 +255,27 @@ final class ClientConnection implements ProtocolClient.Receiver {
     }
 
     /** NATS {@code processConnect}. */
-    private void handleConnect(ConnectOptions requested) {
-        String account = cluster.accountOf(requested.user(), requested.password());
-        if (account == null || !requested.account().isEmpty() || requested.newAccount()) {
+    private void handleConnect(ConnectOptions connectOptions) {
+        String account = cluster.accountOf(connectOptions.user(), connectOptions.password());
+        if (account == null || !connectOptions.account().isEmpty() || connectOptions.newAccount()) {
             closeWithError("Authorization Violation");
-        } else if (requested.protocol() < 0 || requested.protocol() > 1) {
+        } else if (connectOptions.protocol() < 0 || connectOptions.protocol() > 1) {
             closeWithError("invalid client protocol");
-        } else if (requested.noResponders() && !requested.headers()) {
+        } else if (connectOptions.noResponders() && !connectOptions.headers()) {
             closeWithError("no responders requires headers support");
         } else if (client == null) {
-            options = requested;
-            ClientLibrary library = new ClientLibrary(requested.name(), requested.language(), requested.version());
+            options = connectOptions;
+            ClientLibrary library =
+                    new ClientLibrary(connectOptions.name(), connectOptions.language(), connectOptions.version());
             client = cluster.connectProtocolClient(
                     clientId,
                     server,
                     account,
-                    requested.user(),
+                    connectOptions.user(),
                     library,
                     this,
-                    requested.echo(),
-                    requested.noResponders());
+                    connectOptions.echo(),
+                    connectOptions.noResponders());
             client.identity().setDisconnectListener(disconnected -> onDroppedByServer());
             sendOk();
         }
@@ -283,27 +284,27 @@ final class ClientConnection implements ProtocolClient.Receiver {
     /** Sends a PONG. The first one is followed by an INFO with the connection's details (NATS {@code processPing}). */
     private void handlePing() {
         out.pong();
-        ProtocolClient authenticated = client;
-        if (!firstPingSeen && authenticated != null) {
+        ProtocolClient authenticatedClient = client;
+        if (!firstPingSeen && authenticatedClient != null) {
             firstPingSeen = true;
             if (options.protocol() >= 1) {
                 out.info(WireJson.info(infoMessages.create(
-                        server, clientId, authenticated.identity().account())));
+                        server, clientId, authenticatedClient.identity().account())));
             }
         }
     }
 
-    private void handlePublish(ProtocolClient authenticated, ClientOperation.Publish publish) {
-        authenticated.countInbound(publish.headers().length + publish.body().length);
+    private void handlePublish(ProtocolClient authenticatedClient, ClientOperation.Publish publish) {
+        authenticatedClient.countInbound(publish.headers().length + publish.body().length);
         if (options.pedantic() && !Subjects.isLiteral(publish.subject())) {
             out.error("Invalid Publish Subject");
         }
         sendOk();
-        String account = authenticated.identity().account();
-        if (publish.subject().startsWith(CONTROL) && account.equals(SYSTEM_ACCOUNT)) {
+        String account = authenticatedClient.identity().account();
+        if (publish.subject().startsWith(CONTROL_PREFIX) && account.equals(SYSTEM_ACCOUNT)) {
             owner.onControlRequest(
                     this,
-                    publish.subject().substring(CONTROL.length()),
+                    publish.subject().substring(CONTROL_PREFIX.length()),
                     WireJson.utf8(publish.body()),
                     publish.reply());
         } else if (publish.subject().equals(USER_INFO) && !publish.reply().isEmpty()) {
@@ -313,23 +314,23 @@ final class ClientConnection implements ProtocolClient.Receiver {
                         publish.reply(),
                         WireJson.userInfo(
                                 process.nextServerInfo(),
-                                authenticated.identity().user(),
+                                authenticatedClient.identity().user(),
                                 account));
             }
         } else {
-            authenticated.publish(publish.subject(), publish.reply(), publish.headers(), publish.body());
+            authenticatedClient.publish(publish.subject(), publish.reply(), publish.headers(), publish.body());
         }
     }
 
     /** Publishes a response from the client's server in the client's account. */
     void respond(String reply, byte[] body) {
-        ProtocolClient authenticated = client;
-        if (authenticated != null && !reply.isEmpty()) {
-            cluster.publish(authenticated, reply, body);
+        ProtocolClient authenticatedClient = client;
+        if (authenticatedClient != null && !reply.isEmpty()) {
+            cluster.publish(authenticatedClient, reply, body);
         }
     }
 
-    private void handleSubscribe(ProtocolClient authenticated, ClientOperation.Subscribe subscribe) {
+    private void handleSubscribe(ProtocolClient authenticatedClient, ClientOperation.Subscribe subscribe) {
         if (!Subjects.isValid(subscribe.subject())) {
             out.error("Invalid Subject");
         } else if (subscribe.queue().equals(RESERVED_QUEUE)) {
@@ -337,7 +338,7 @@ final class ClientConnection implements ProtocolClient.Receiver {
                     + subscribe.queue() + "\"");
         } else {
             sendOk();
-            authenticated.subscribe(subscribe.subject(), subscribe.queue(), subscribe.sid());
+            authenticatedClient.subscribe(subscribe.subject(), subscribe.queue(), subscribe.sid());
         }
     }
 

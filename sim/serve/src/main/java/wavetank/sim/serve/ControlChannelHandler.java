@@ -13,7 +13,7 @@ import java.nio.charset.StandardCharsets;
  * all servers are down.
  */
 final class ControlChannelHandler extends ChannelInboundHandlerAdapter {
-    private static final int MAX_LENGTH = 65_536;
+    private static final int MAX_LINE_LENGTH = 65_536;
 
     private final SocketServer.InputSink inputs;
     private final StringBuilder line = new StringBuilder();
@@ -33,7 +33,7 @@ final class ControlChannelHandler extends ChannelInboundHandlerAdapter {
             context.pipeline().remove(this);
             inputs.put(
                     new ExternalInput.ControlCommand(line.substring(0, end), response -> respond(channel, response)));
-        } else if (line.length() > MAX_LENGTH) {
+        } else if (line.length() > MAX_LINE_LENGTH) {
             SocketServer.closeChannel(context.channel());
         }
     }

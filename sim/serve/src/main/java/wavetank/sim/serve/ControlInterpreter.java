@@ -12,7 +12,7 @@ import wavetank.sim.scenario.text.DurationFormat;
 final class ControlInterpreter {
     private static final String SOURCE = "ctl";
     private static final String STATUS = "status";
-    private static final String VERBATIM = "DO";
+    private static final String VERBATIM_VERB = "DO";
     private static final String SPEED = "speed";
 
     private final ScenarioRun run;
@@ -36,7 +36,7 @@ final class ControlInterpreter {
      * {@code lame duck n1}. For the verb {@code DO}, the body is the whole line.
      */
     static String toCommandLine(String verb, String body) {
-        if (verb.equals(VERBATIM)) {
+        if (verb.equals(VERBATIM_VERB)) {
             return body;
         }
         String command = verb.toLowerCase(Locale.ROOT).replace('.', ' ').replace('_', ' ');

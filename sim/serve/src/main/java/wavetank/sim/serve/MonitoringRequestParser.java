@@ -23,7 +23,7 @@ final class MonitoringRequestParser {
      * Type of a query parameter (NATS {@code decodeBool}, {@code decodeInt}, …), with the names that its error message
      * uses.
      */
-    private enum Kind {
+    private enum ParameterType {
         TEXT("", "", ""),
         BOOLEAN("boolean", "ParseBool", "1|t|T|true|TRUE|True|0|f|F|false|FALSE|False"),
         INT("int", "Atoi", "[+-]?[0-9]{1,18}"),
@@ -33,12 +33,12 @@ final class MonitoringRequestParser {
         SUBSCRIPTIONS("boolean", "ParseBool", BOOLEAN.pattern + "|(?i:detail)");
 
         private final String typeName;
-        private final String parser;
+        private final String goParseFunction;
         private final String pattern;
 
-        Kind(String typeName, String parser, String pattern) {
+        ParameterType(String typeName, String goParseFunction, String pattern) {
             this.typeName = typeName;
-            this.parser = parser;
+            this.goParseFunction = goParseFunction;
             this.pattern = pattern;
         }
 
@@ -49,7 +49,7 @@ final class MonitoringRequestParser {
         String formatError(String name, String value) {
             return this == STATE
                     ? "Error decoding state for " + value
-                    : "Error decoding " + typeName + " for '" + name + "': strconv." + parser + ": parsing "
+                    : "Error decoding " + typeName + " for '" + name + "': strconv." + goParseFunction + ": parsing "
                             + quote(value) + ": invalid syntax";
         }
 
@@ -74,12 +74,12 @@ final class MonitoringRequestParser {
      *
      * @param option the corresponding field of the service request
      */
-    private record Parameter(String name, Kind kind, String option) {}
+    private record Parameter(String name, ParameterType kind, String option) {}
 
-    private static final Parameter SUBS = new Parameter("subs", Kind.SUBSCRIPTIONS, "subscriptions");
-    private static final Parameter OFFSET = parameter("offset", Kind.INT);
-    private static final Parameter LIMIT = parameter("limit", Kind.INT);
-    private static final Parameter ACCOUNT = new Parameter("acc", Kind.TEXT, "account");
+    private static final Parameter SUBS = new Parameter("subs", ParameterType.SUBSCRIPTIONS, "subscriptions");
+    private static final Parameter OFFSET = parameter("offset", ParameterType.INT);
+    private static final Parameter LIMIT = parameter("limit", ParameterType.INT);
+    private static final Parameter ACCOUNT = new Parameter("acc", ParameterType.TEXT, "account");
 
     /** The services that have an HTTP endpoint, with their parameters in validation order. */
     private static final Map<String, List<Parameter>> SERVICES = services();
@@ -92,60 +92,63 @@ final class MonitoringRequestParser {
         services.put(
                 "JSZ",
                 List.of(
-                        parameter("accounts", Kind.BOOLEAN),
-                        parameter("streams", Kind.BOOLEAN),
-                        new Parameter("consumers", Kind.BOOLEAN, "consumer"),
-                        new Parameter("direct-consumers", Kind.BOOLEAN, "direct_consumer"),
-                        parameter("config", Kind.BOOLEAN),
+                        parameter("accounts", ParameterType.BOOLEAN),
+                        parameter("streams", ParameterType.BOOLEAN),
+                        new Parameter("consumers", ParameterType.BOOLEAN, "consumer"),
+                        new Parameter("direct-consumers", ParameterType.BOOLEAN, "direct_consumer"),
+                        parameter("config", ParameterType.BOOLEAN),
                         OFFSET,
                         LIMIT,
-                        new Parameter("leader-only", Kind.BOOLEAN, "leader_only"),
-                        parameter("raft", Kind.BOOLEAN),
-                        new Parameter("stream-leader-only", Kind.BOOLEAN, "stream_leader_only"),
+                        new Parameter("leader-only", ParameterType.BOOLEAN, "leader_only"),
+                        parameter("raft", ParameterType.BOOLEAN),
+                        new Parameter("stream-leader-only", ParameterType.BOOLEAN, "stream_leader_only"),
                         ACCOUNT));
         services.put(
                 "HEALTHZ",
                 List.of(
-                        parameter("js-enabled", Kind.BOOLEAN),
-                        parameter("js-enabled-only", Kind.BOOLEAN),
-                        parameter("js-server-only", Kind.BOOLEAN),
-                        parameter("js-meta-only", Kind.BOOLEAN),
-                        parameter("details", Kind.BOOLEAN),
-                        parameter("account", Kind.TEXT),
-                        parameter("stream", Kind.TEXT),
-                        parameter("consumer", Kind.TEXT)));
+                        parameter("js-enabled", ParameterType.BOOLEAN),
+                        parameter("js-enabled-only", ParameterType.BOOLEAN),
+                        parameter("js-server-only", ParameterType.BOOLEAN),
+                        parameter("js-meta-only", ParameterType.BOOLEAN),
+                        parameter("details", ParameterType.BOOLEAN),
+                        parameter("account", ParameterType.TEXT),
+                        parameter("stream", ParameterType.TEXT),
+                        parameter("consumer", ParameterType.TEXT)));
         services.put(
                 "CONNZ",
                 List.of(
-                        parameter("sort", Kind.TEXT),
-                        parameter("auth", Kind.BOOLEAN),
+                        parameter("sort", ParameterType.TEXT),
+                        parameter("auth", ParameterType.BOOLEAN),
                         SUBS,
                         OFFSET,
                         LIMIT,
-                        parameter("cid", Kind.UINT64),
-                        parameter("state", Kind.STATE),
-                        parameter("user", Kind.TEXT),
-                        parameter("acc", Kind.TEXT),
-                        parameter("mqtt_client", Kind.TEXT)));
+                        parameter("cid", ParameterType.UINT64),
+                        parameter("state", ParameterType.STATE),
+                        parameter("user", ParameterType.TEXT),
+                        parameter("acc", ParameterType.TEXT),
+                        parameter("mqtt_client", ParameterType.TEXT)));
         services.put("ROUTEZ", List.of(SUBS));
         services.put(
                 "GATEWAYZ",
                 List.of(
                         SUBS,
-                        new Parameter("accs", Kind.BOOLEAN, "accounts"),
-                        new Parameter("gw_name", Kind.TEXT, "name"),
-                        new Parameter("acc_name", Kind.TEXT, "account_name")));
+                        new Parameter("accs", ParameterType.BOOLEAN, "accounts"),
+                        new Parameter("gw_name", ParameterType.TEXT, "name"),
+                        new Parameter("acc_name", ParameterType.TEXT, "account_name")));
         services.put("LEAFZ", List.of(SUBS, ACCOUNT));
-        services.put("SUBSZ", List.of(SUBS, OFFSET, LIMIT, parameter("test", Kind.TEXT), ACCOUNT));
-        services.put("RAFTZ", List.of(ACCOUNT, parameter("group", Kind.TEXT)));
+        services.put("SUBSZ", List.of(SUBS, OFFSET, LIMIT, parameter("test", ParameterType.TEXT), ACCOUNT));
+        services.put("RAFTZ", List.of(ACCOUNT, parameter("group", ParameterType.TEXT)));
         services.put("ACCOUNTZ", List.of(ACCOUNT));
-        services.put("ACCSTATZ", List.of(new Parameter("unused", Kind.BOOLEAN, "include_unused")));
+        services.put("ACCSTATZ", List.of(new Parameter("unused", ParameterType.BOOLEAN, "include_unused")));
         services.put(
-                "IPQUEUESZ", List.of(parameter("all", Kind.BOOLEAN), new Parameter("queues", Kind.TEXT, "filter")));
+                "IPQUEUESZ",
+                List.of(
+                        parameter("all", ParameterType.BOOLEAN),
+                        new Parameter("queues", ParameterType.TEXT, "filter")));
         return services;
     }
 
-    private static Parameter parameter(String name, Kind kind) {
+    private static Parameter parameter(String name, ParameterType kind) {
         return new Parameter(name, kind, name);
     }
 
@@ -180,10 +183,10 @@ final class MonitoringRequestParser {
     private static Map<String, String> parseQuery(String query) {
         Map<String, String> values = new LinkedHashMap<>();
         for (String part : query.split("&")) {
-            int equals = part.indexOf('=');
-            if (equals > 0) {
-                urlDecode(part.substring(equals + 1))
-                        .ifPresent(value -> values.putIfAbsent(part.substring(0, equals), value));
+            int equalsIndex = part.indexOf('=');
+            if (equalsIndex > 0) {
+                urlDecode(part.substring(equalsIndex + 1))
+                        .ifPresent(value -> values.putIfAbsent(part.substring(0, equalsIndex), value));
             }
         }
         return values;
@@ -214,8 +217,9 @@ final class MonitoringRequestParser {
     }
 
     private static String jsonField(Parameter parameter, String value) {
-        boolean details = parameter.kind() == Kind.SUBSCRIPTIONS && value.equalsIgnoreCase("detail");
-        return details
+        boolean wantsSubscriptionDetails =
+                parameter.kind() == ParameterType.SUBSCRIPTIONS && value.equalsIgnoreCase("detail");
+        return wantsSubscriptionDetails
                 ? "\"subscriptions_detail\":true"
                 : quote(parameter.option()) + ":" + parameter.kind().toJson(value);
     }

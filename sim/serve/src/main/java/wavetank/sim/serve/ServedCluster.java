@@ -30,7 +30,7 @@ import wavetank.sim.wire.ClientOperation;
  * wall clock, multiplied by the speed. The public methods are thread-safe.
  */
 public final class ServedCluster implements AutoCloseable {
-    public static final int LAST_PORT = 65_535;
+    public static final int MAX_PORT = 65_535;
 
     /** Thrown if a port cannot be bound. The message contains the port. */
     public static final class PortInUseException extends RuntimeException {
@@ -57,7 +57,7 @@ public final class ServedCluster implements AutoCloseable {
     private static final long MAX_QUEUED_BYTES = 64 << 20;
 
     /** Maximum virtual µs between two flushes of the output to clients. */
-    private static final long FLUSH_INTERVAL = 500;
+    private static final long FLUSH_INTERVAL_MICROS = 500;
 
     private static final int MAX_INPUTS_PER_FLUSH = 1_024;
 
@@ -68,7 +68,7 @@ public final class ServedCluster implements AutoCloseable {
      * Virtual µs that an iteration advances even after its wall-clock budget is spent. Responses are due within a few
      * ms, so without this minimum, heavy client load would stall elections and acknowledgments.
      */
-    private static final long MIN_ADVANCE = 10_000;
+    private static final long MIN_ADVANCE_MICROS = 10_000;
 
     /** Time that {@link #stop} waits before it cancels a long-running control command. */
     private static final long STOP_GRACE_MILLIS = 2_000;
@@ -76,7 +76,8 @@ public final class ServedCluster implements AutoCloseable {
     /**
      * Wall-clock time after the last input during which the simulator thread parks only briefly, to keep latency low.
      */
-    private static final long BUSY_NANOS = 50_000_000;
+    private static final long RECENT_INPUT_WINDOW_NANOS = 50_000_000;
+
     private static final long SHORT_PARK_NANOS = 100_000;
     private static final long LONG_PARK_NANOS = 1_000_000;
 
@@ -87,13 +88,13 @@ public final class ServedCluster implements AutoCloseable {
 
     private final List<Integer> ports = new CopyOnWriteArrayList<>();
     private final List<Integer> httpPorts = new CopyOnWriteArrayList<>();
-    private final List<String> names = new CopyOnWriteArrayList<>();
+    private final List<String> serverNames = new CopyOnWriteArrayList<>();
     private final int controlPort;
     private final TimeScale timeScale;
     private final SocketServer sockets;
     private final ScenarioRun run;
     private final SimulationDriver driver;
-    private final Optional<Consumer<String>> record;
+    private final Optional<Consumer<String>> recorder;
     private final Optional<Instant> epoch;
     private final Thread thread;
     private final Map<Long, CompletableFuture<ControlResponse>> pendingCommands = new ConcurrentHashMap<>();
@@ -118,7 +119,7 @@ public final class ServedCluster implements AutoCloseable {
     private ServedCluster(ScenarioRun run, ControlOutput output, Settings settings, double speed) {
         this.run = run;
         List<SimServer> servers = run.cluster().servers();
-        servers.forEach(server -> names.add(server.name()));
+        servers.forEach(server -> serverNames.add(server.name()));
         List<Integer> requestedPorts = new ArrayList<>();
         for (SimServer server : servers) {
             requestedPorts.add(port(settings.ports(), server));
@@ -151,9 +152,9 @@ public final class ServedCluster implements AutoCloseable {
         }
         this.driver =
                 new SimulationDriver(run.cluster(), new ControlInterpreter(run, output, timeScale), ports, sockets);
-        this.record = settings.record();
+        this.recorder = settings.recorder();
         this.epoch = settings.source().epoch();
-        record.ifPresent(lines -> SessionRecording.header(settings.source(), settings.seed(), ports)
+        recorder.ifPresent(lines -> SessionRecording.header(settings.source(), settings.seed(), ports)
                 .forEach(lines));
         this.thread = new Thread(this::runLoop, "wavetank-simulator");
         this.thread.setDaemon(true);
@@ -169,7 +170,7 @@ public final class ServedCluster implements AutoCloseable {
      * @param ports client ports in topology order; 0 or a missing entry selects a free port
      * @param httpPorts monitoring ports, with the same rules
      * @param speed a speed such as {@code 1x} or {@code max}
-     * @param record receives the lines of a {@link SessionRecording}, without line terminators
+     * @param recorder receives the lines of a {@link SessionRecording}, without line terminators
      * @param trace receives the trace as complete lines; see {@link ScenarioRun#trace}
      */
     public record Settings(
@@ -178,7 +179,7 @@ public final class ServedCluster implements AutoCloseable {
             List<Integer> ports,
             List<Integer> httpPorts,
             String speed,
-            Optional<Consumer<String>> record,
+            Optional<Consumer<String>> recorder,
             Optional<Consumer<String>> trace) {
         /** Returns settings for a topology such as {@code C1:3}, with free ports and no recording. */
         public static Settings of(String topology, long seed, String speed) {
@@ -227,7 +228,7 @@ public final class ServedCluster implements AutoCloseable {
 
     /** Returns the server names in topology order, followed by those of the servers that were added later. */
     public List<String> servers() {
-        return names;
+        return serverNames;
     }
 
     /** Returns the server's client URL, such as {@code nats://127.0.0.1:4222}. */
@@ -237,7 +238,7 @@ public final class ServedCluster implements AutoCloseable {
 
     /** Returns the client URL of the server with this name. */
     public String url(String server) {
-        return url(names.indexOf(server));
+        return url(serverNames.indexOf(server));
     }
 
     /** Returns the server's monitoring URL, such as {@code http://127.0.0.1:8222}. */
@@ -248,7 +249,7 @@ public final class ServedCluster implements AutoCloseable {
     /** Returns the client URLs of all servers, separated by commas. */
     public String urls() {
         List<String> urls = new ArrayList<>();
-        for (int i = 0; i < names.size(); i++) {
+        for (int i = 0; i < serverNames.size(); i++) {
             urls.add(url(i));
         }
         return String.join(",", urls);
@@ -333,14 +334,14 @@ public final class ServedCluster implements AutoCloseable {
             epoch.ifPresent(start ->
                     driver.advanceTo(Duration.between(start, Instant.now()).toNanos() / Micros.NANOS_PER_MICRO));
             timeScale.anchor(System.nanoTime(), driver.now());
-            long busyAt = System.nanoTime();
+            long lastInputNanos = System.nanoTime();
             while (!stopping) {
-                boolean busy = runIteration();
+                boolean hadInput = runIteration();
                 long now = System.nanoTime();
-                if (busy) {
-                    busyAt = now;
+                if (hadInput) {
+                    lastInputNanos = now;
                 } else if (!timeScale.isMax() || driver.connectionCount() == 0) {
-                    park(now - busyAt < BUSY_NANOS ? SHORT_PARK_NANOS : LONG_PARK_NANOS);
+                    park(now - lastInputNanos < RECENT_INPUT_WINDOW_NANOS ? SHORT_PARK_NANOS : LONG_PARK_NANOS);
                 }
             }
         } catch (CancellationException e) {
@@ -350,7 +351,7 @@ public final class ServedCluster implements AutoCloseable {
         } finally {
             stopping = true;
             driver.flush();
-            record.ifPresent(lines -> lines.accept(SessionRecording.formatEnd(driver.now(), driver.digest())));
+            recorder.ifPresent(lines -> lines.accept(SessionRecording.formatEnd(driver.now(), driver.digest())));
             terminated = true;
             pendingCommands.values().forEach(response -> response.complete(STOPPED_RESPONSE));
             ControlPortRegistry.unregister(ports);
@@ -373,11 +374,12 @@ public final class ServedCluster implements AutoCloseable {
      * was any input.
      */
     private boolean runIteration() {
-        long wall = System.nanoTime();
-        long target = timeScale.virtualTimeAt(wall, driver.now());
-        long minimum = driver.now() + MIN_ADVANCE;
-        while (driver.now() < target && (driver.now() < minimum || System.nanoTime() - wall < MAX_CATCH_UP_NANOS)) {
-            driver.advanceTo(Math.min(target, driver.now() + FLUSH_INTERVAL));
+        long iterationStartNanos = System.nanoTime();
+        long target = timeScale.virtualTimeAt(iterationStartNanos, driver.now());
+        long minimumTarget = driver.now() + MIN_ADVANCE_MICROS;
+        while (driver.now() < target
+                && (driver.now() < minimumTarget || System.nanoTime() - iterationStartNanos < MAX_CATCH_UP_NANOS)) {
+            driver.advanceTo(Math.min(target, driver.now() + FLUSH_INTERVAL_MICROS));
             driver.flush();
         }
         if (driver.now() < target) {
@@ -401,13 +403,13 @@ public final class ServedCluster implements AutoCloseable {
     }
 
     private void handle(ExternalInput input) {
-        long before = driver.now();
-        record.ifPresent(lines -> lines.accept(SessionRecording.formatInput(before, input)));
+        long inputTime = driver.now();
+        recorder.ifPresent(lines -> lines.accept(SessionRecording.formatInput(inputTime, input)));
         driver.handle(input);
         if (input instanceof ExternalInput.ListenerStarted started) {
             registerServer(started);
         }
-        if (input instanceof ExternalInput.ControlCommand || driver.now() != before) {
+        if (input instanceof ExternalInput.ControlCommand || driver.now() != inputTime) {
             timeScale.anchor(System.nanoTime(), driver.now());
         }
     }
@@ -415,7 +417,7 @@ public final class ServedCluster implements AutoCloseable {
     private void registerServer(ExternalInput.ListenerStarted server) {
         ports.add(server.port());
         httpPorts.add(server.httpPort());
-        names.add(run.cluster().servers().get(server.server()).name());
+        serverNames.add(run.cluster().servers().get(server.server()).name());
         ControlPortRegistry.register(ports, controlPort);
         joinListener.accept(server.server());
     }

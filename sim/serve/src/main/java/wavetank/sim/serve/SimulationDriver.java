@@ -21,11 +21,11 @@ import wavetank.sim.cluster.host.ServerState;
  * <p>The same seed, times and inputs produce the same output bytes, which {@link #digest} covers.
  */
 final class SimulationDriver implements ClientConnection.Owner {
-    private static final long PRIME = 0x100000001b3L;
-    private static final long BASIS = 0xcbf29ce484222325L;
+    private static final long FNV_PRIME = 0x100000001b3L;
+    private static final long FNV_OFFSET_BASIS = 0xcbf29ce484222325L;
 
     /** Interval in µs at which server state changes are propagated to listeners and clients. */
-    private static final long POLL_INTERVAL = 10 * MILLISECOND;
+    private static final long POLL_INTERVAL_MICROS = 10 * MILLISECOND;
 
     private final SimCluster cluster;
     private final InfoMessages infoMessages;
@@ -43,7 +43,7 @@ final class SimulationDriver implements ClientConnection.Owner {
     private volatile boolean cancelled;
 
     /** Digest of the output to closed connections and of the monitoring responses. */
-    private long digest = BASIS;
+    private long digest = FNV_OFFSET_BASIS;
 
     /** A server's state as last reported to the network frontend. */
     private static final class ListenerState {
@@ -64,7 +64,7 @@ final class SimulationDriver implements ClientConnection.Owner {
         this.control = control;
         this.network = network;
         cluster.servers().forEach(server -> listeners.add(new ListenerState(server.incarnation())));
-        cluster.loop().at(now() + POLL_INTERVAL, this::poll);
+        cluster.loop().at(now() + POLL_INTERVAL_MICROS, this::poll);
     }
 
     private void poll() {
@@ -72,7 +72,7 @@ final class SimulationDriver implements ClientConnection.Owner {
             throw new CancellationException("the simulation was cancelled");
         }
         syncServerStates();
-        cluster.loop().at(now() + POLL_INTERVAL, this::poll);
+        cluster.loop().at(now() + POLL_INTERVAL_MICROS, this::poll);
     }
 
     /**
@@ -102,7 +102,7 @@ final class SimulationDriver implements ClientConnection.Owner {
     }
 
     private static long digest(ClientConnection client) {
-        return (client.out().digest() ^ client.number()) * PRIME;
+        return (client.out().digest() ^ client.number()) * FNV_PRIME;
     }
 
     /** Advances virtual time to {@code time}. A control command from a client runs at the moment it is received. */
@@ -159,11 +159,11 @@ final class SimulationDriver implements ClientConnection.Owner {
     }
 
     private void sendHttpResponse(SimServer server, long connection, MonitoringEndpoint.Response response) {
-        long sum = BASIS ^ connection;
+        long hash = FNV_OFFSET_BASIS ^ connection;
         for (byte b : response.body().getBytes(StandardCharsets.UTF_8)) {
-            sum = (sum ^ b) * PRIME;
+            hash = (hash ^ b) * FNV_PRIME;
         }
-        digest += sum;
+        digest += hash;
         cluster.clientLinks().fromServer(server.index(), () -> network.sendHttpResponse(connection, response));
     }
 

@@ -91,8 +91,8 @@ final class SocketServer implements NetworkFrontend {
     private final class ClientHandler extends ChannelInboundHandlerAdapter {
         private final int server;
         private final long number;
-        private final ClientOperationParser reader = new ClientOperationParser();
-        private final AtomicLong pending = new AtomicLong();
+        private final ClientOperationParser parser = new ClientOperationParser();
+        private final AtomicLong pendingBytes = new AtomicLong();
 
         /** Last time a write completed or nothing was pending. */
         private volatile long lastProgressNanos = System.nanoTime();
@@ -134,10 +134,10 @@ final class SocketServer implements NetworkFrontend {
             }
             buffer.readBytes(chunk, 0, length);
             buffer.release();
-            reader.parse(chunk, 0, length, command -> inputs.put(new ExternalInput.CommandReceived(number, command)));
+            parser.parse(chunk, 0, length, command -> inputs.put(new ExternalInput.CommandReceived(number, command)));
             if (inputs.isOverloaded() || readPausedServers.contains(server)) {
                 channel.config().setAutoRead(false);
-                throttled.put(number, this);
+                throttledClients.put(number, this);
             }
         }
 
@@ -145,7 +145,7 @@ final class SocketServer implements NetworkFrontend {
         public void channelInactive(ChannelHandlerContext context) {
             cancel(authTimer);
             cancel(pingTimer);
-            throttled.remove(number);
+            throttledClients.remove(number);
             connectionCount.decrementAndGet();
             if (clientHandlers.remove(number) != null) {
                 inputs.put(new ExternalInput.Disconnected(number));
@@ -158,12 +158,12 @@ final class SocketServer implements NetworkFrontend {
         }
 
         void write(byte[] bytes) {
-            long waiting = pending.addAndGet(bytes.length);
-            long free = MAX_TOTAL_PENDING - totalPending.addAndGet(bytes.length);
-            if (waiting == bytes.length) {
+            long clientPendingBytes = pendingBytes.addAndGet(bytes.length);
+            long remainingTotalBytes = MAX_TOTAL_PENDING - totalPendingBytes.addAndGet(bytes.length);
+            if (clientPendingBytes == bytes.length) {
                 lastProgressNanos = System.nanoTime();
             }
-            if (waiting > maxPending || waiting > free) {
+            if (clientPendingBytes > maxPending || clientPendingBytes > remainingTotalBytes) {
                 onWritten(bytes.length);
                 closeChannel(channel);
                 return;
@@ -173,13 +173,13 @@ final class SocketServer implements NetworkFrontend {
 
         private void onWritten(int length) {
             lastProgressNanos = System.nanoTime();
-            pending.addAndGet(-length);
-            totalPending.addAndGet(-length);
+            pendingBytes.addAndGet(-length);
+            totalPendingBytes.addAndGet(-length);
         }
 
         /** Returns whether pending output has made no progress within the write deadline. */
         boolean isPastWriteDeadline(long now) {
-            return pending.get() > 0 && now - lastProgressNanos > TimeUnit.SECONDS.toNanos(WRITE_DEADLINE_SECONDS);
+            return pendingBytes.get() > 0 && now - lastProgressNanos > TimeUnit.SECONDS.toNanos(WRITE_DEADLINE_SECONDS);
         }
 
         /** Closes the connection on the I/O thread, because the client may be closing it concurrently. */
@@ -214,12 +214,12 @@ final class SocketServer implements NetworkFrontend {
     private final List<Integer> httpPorts;
     private final Map<Long, HttpHandler> httpHandlers = new ConcurrentHashMap<>();
     private final Map<Long, ClientHandler> clientHandlers = new ConcurrentHashMap<>();
-    private final Map<Long, ClientHandler> throttled = new ConcurrentHashMap<>();
+    private final Map<Long, ClientHandler> throttledClients = new ConcurrentHashMap<>();
 
     /** Servers that do not read from their clients. */
     private final Set<Integer> readPausedServers = ConcurrentHashMap.newKeySet();
 
-    private final AtomicLong totalPending = new AtomicLong();
+    private final AtomicLong totalPendingBytes = new AtomicLong();
     private final AtomicLong lastConnectionId = new AtomicLong();
     private final AtomicInteger connectionCount = new AtomicInteger();
 
@@ -361,9 +361,9 @@ final class SocketServer implements NetworkFrontend {
                 return;
             }
             receivedRequest = true;
-            boolean isRead =
+            boolean isGetOrHead =
                     request.method().equals(HttpMethod.GET) || request.method().equals(HttpMethod.HEAD);
-            if (isRead && request.decoderResult().isSuccess()) {
+            if (isGetOrHead && request.decoderResult().isSuccess()) {
                 httpHandlers.put(connectionId, this);
                 inputs.put(new ExternalInput.MonitoringRequest(connectionId, server, request.uri()));
             } else {
@@ -416,9 +416,9 @@ final class SocketServer implements NetworkFrontend {
 
     /** Resumes reading from throttled clients, except those of servers that do not read. */
     void resumeReading() {
-        if (!throttled.isEmpty()) {
-            for (ClientHandler handler : new ArrayList<>(throttled.values())) {
-                if (!readPausedServers.contains(handler.server) && throttled.remove(handler.number) != null) {
+        if (!throttledClients.isEmpty()) {
+            for (ClientHandler handler : new ArrayList<>(throttledClients.values())) {
+                if (!readPausedServers.contains(handler.server) && throttledClients.remove(handler.number) != null) {
                     handler.channel.config().setAutoRead(true);
                 }
             }
@@ -458,15 +458,15 @@ final class SocketServer implements NetworkFrontend {
         listeners.add(null);
         httpListeners.add(null);
         int port = listenOnPreferredOrFreePort(ports, server, () -> listen(server));
-        int http = httpPorts.get(server) == 0
+        int httpPort = httpPorts.get(server) == 0
                 ? 0
                 : listenOnPreferredOrFreePort(httpPorts, server, () -> listenHttp(server, httpPorts.get(server)));
-        ioGroup.execute(() -> inputs.put(new ExternalInput.ListenerStarted(server, port, http)));
+        ioGroup.execute(() -> inputs.put(new ExternalInput.ListenerStarted(server, port, httpPort)));
     }
 
-    private static int nextPort(List<Integer> taken) {
-        int last = taken.get(taken.size() - 1);
-        return last == 0 || last == ServedCluster.LAST_PORT ? 0 : last + 1;
+    private static int nextPort(List<Integer> assignedPorts) {
+        int last = assignedPorts.get(assignedPorts.size() - 1);
+        return last == 0 || last == ServedCluster.MAX_PORT ? 0 : last + 1;
     }
 
     /** Binds the preferred port, or any free port if it is in use. */
@@ -492,12 +492,12 @@ final class SocketServer implements NetworkFrontend {
 
     @Override
     public void setMonitoringEnabled(int server, boolean enabled) {
-        Channel http = httpListeners.get(server);
-        if (enabled && http == null && httpPorts.get(server) > 0) {
+        Channel httpListener = httpListeners.get(server);
+        if (enabled && httpListener == null && httpPorts.get(server) > 0) {
             retryBind(() -> listenHttp(server, httpPorts.get(server)));
-        } else if (!enabled && http != null) {
+        } else if (!enabled && httpListener != null) {
             httpListeners.set(server, null);
-            http.close().syncUninterruptibly();
+            httpListener.close().syncUninterruptibly();
         }
     }
 

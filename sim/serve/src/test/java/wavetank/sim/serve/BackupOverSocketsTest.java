@@ -40,16 +40,16 @@ final class BackupOverSocketsTest {
     @Test
     void restoresStreamInAnotherCluster() throws Exception {
         List<byte[]> chunks = new ArrayList<>();
-        String meta;
+        String restoreRequest;
         try (ServedCluster cluster = ServedCluster.start(ServedCluster.Settings.of("C1:3", 1, "1x"));
                 Connection connection = connect(cluster)) {
-            fill(connection);
+            createAndFillStream(connection);
             Subscription inbox = connection.subscribe("backup");
             JsonNode snapshotResponse = requestJson(
                     connection,
                     "$JS.API.STREAM.SNAPSHOT.ORDERS",
                     "{\"deliver_subject\":\"backup\",\"chunk_size\":1024}");
-            meta = "{\"config\":" + snapshotResponse.path("config") + "}";
+            restoreRequest = "{\"config\":" + snapshotResponse.path("config") + "}";
             for (Message m = inbox.nextMessage(TIMEOUT); m.getData().length > 0; m = inbox.nextMessage(TIMEOUT)) {
                 chunks.add(m.getData());
                 if (m.getReplyTo() != null) {
@@ -60,7 +60,7 @@ final class BackupOverSocketsTest {
         assertThat(chunks).hasSizeGreaterThan(1);
         try (ServedCluster cluster = ServedCluster.start(ServedCluster.Settings.of("C2:3", 2, "1x"));
                 Connection connection = connect(cluster)) {
-            String subject = requestJson(connection, "$JS.API.STREAM.RESTORE.ORDERS", meta)
+            String subject = requestJson(connection, "$JS.API.STREAM.RESTORE.ORDERS", restoreRequest)
                     .path("deliver_subject")
                     .asString();
             for (byte[] chunk : chunks) {
@@ -83,7 +83,7 @@ final class BackupOverSocketsTest {
                 .build());
     }
 
-    private static void fill(Connection connection) throws Exception {
+    private static void createAndFillStream(Connection connection) throws Exception {
         connection
                 .jetStreamManagement()
                 .addStream(StreamConfiguration.builder()

@@ -23,14 +23,14 @@ final class DisconnectedPullClientTest {
         return "PUB " + subject + " " + reply + " " + body.length() + "\r\n" + body + "\r\n";
     }
 
-    private static String next(String reply, String request) {
+    private static String pullRequest(String reply, String request) {
         return pub("$JS.API.CONSUMER.MSG.NEXT.O.C", reply, request);
     }
 
     /** Returns a cluster with the R3 stream O and its R3 consumer C. */
     private static ProtocolHarness harnessWithConsumer(String settings) {
         ProtocolHarness harness = ProtocolHarness.of("C1:3", 1);
-        long client = harness.login(0, ProtocolHarness.APP);
+        long client = harness.login(0, ProtocolHarness.APP_CONNECT);
         harness.send(
                 client,
                 "SUB in 1\r\n"
@@ -64,52 +64,54 @@ final class DisconnectedPullClientTest {
     @ValueSource(longs = {0, 800, 1_600})
     void undeliveredMessagesAreDeliveredOnceToNextClient(long delay) {
         ProtocolHarness harness = harnessWithConsumer("");
-        long publisher = harness.login(0, ProtocolHarness.APP);
+        long publisher = harness.login(0, ProtocolHarness.APP_CONNECT);
         for (int i = 0; i < 5; i++) {
             harness.send(publisher, pub("o.x", "in", "m" + i));
         }
         harness.runFor(SECOND);
-        long departing = harness.login(0, ProtocolHarness.APP);
-        String hundred = "{\"batch\":100,\"expires\":30000000000}";
-        harness.send(departing, "SUB a 1\r\nSUB b 2\r\n" + next("a", hundred) + next("b", hundred));
+        long disconnectingClient = harness.login(0, ProtocolHarness.APP_CONNECT);
+        String batchOf100 = "{\"batch\":100,\"expires\":30000000000}";
+        harness.send(
+                disconnectingClient,
+                "SUB a 1\r\nSUB b 2\r\n" + pullRequest("a", batchOf100) + pullRequest("b", batchOf100));
         harness.runFor(delay);
-        harness.disconnect(departing);
+        harness.disconnect(disconnectingClient);
         harness.runFor(SECOND / 2);
         harness.send(publisher, pub("o.x", "in", "m5"));
         harness.runFor(SECOND / 2);
 
-        long other = harness.login(0, ProtocolHarness.APP);
-        harness.send(other, "SUB y 1\r\n" + next("y", "{\"batch\":5,\"expires\":1000000000}"));
+        long otherClient = harness.login(0, ProtocolHarness.APP_CONNECT);
+        harness.send(otherClient, "SUB y 1\r\n" + pullRequest("y", "{\"batch\":5,\"expires\":1000000000}"));
         harness.runFor(2 * SECOND);
-        String received = harness.receive(other);
-        List<Integer> all = deliveredSequences(received);
-        assertThat(all).hasSize(5);
-        ACK.matcher(received).results().forEach(ack -> harness.send(other, pub(ack.group(), "in", "+ACK")));
+        String received = harness.receive(otherClient);
+        List<Integer> sequences = deliveredSequences(received);
+        assertThat(sequences).hasSize(5);
+        ACK.matcher(received).results().forEach(ack -> harness.send(otherClient, pub(ack.group(), "in", "+ACK")));
         harness.runFor(SECOND);
-        harness.send(other, next("y", "{\"batch\":100,\"expires\":1000000000}"));
+        harness.send(otherClient, pullRequest("y", "{\"batch\":100,\"expires\":1000000000}"));
         harness.runFor(3 * SECOND);
-        all.addAll(deliveredSequences(harness.receive(other)));
-        assertThat(all).containsExactlyInAnyOrder(1, 2, 3, 4, 5, 6);
+        sequences.addAll(deliveredSequences(harness.receive(otherClient)));
+        assertThat(sequences).containsExactlyInAnyOrder(1, 2, 3, 4, 5, 6);
     }
 
     @ParameterizedTest
     @ValueSource(longs = {900, 1_000, 1_100, 1_200})
     void otherWaitingClientReceivesMessageImmediately(long delay) {
         ProtocolHarness harness = harnessWithConsumer("");
-        long publisher = harness.login(0, ProtocolHarness.APP);
-        long departing = harness.login(consumerLeader(harness), ProtocolHarness.APP);
-        long other = harness.login(0, ProtocolHarness.APP);
-        String one = "{\"batch\":1,\"expires\":120000000000}";
-        harness.send(departing, "SUB x 1\r\n" + next("x", one));
+        long publisher = harness.login(0, ProtocolHarness.APP_CONNECT);
+        long disconnectingClient = harness.login(consumerLeader(harness), ProtocolHarness.APP_CONNECT);
+        long otherClient = harness.login(0, ProtocolHarness.APP_CONNECT);
+        String batchOfOne = "{\"batch\":1,\"expires\":120000000000}";
+        harness.send(disconnectingClient, "SUB x 1\r\n" + pullRequest("x", batchOfOne));
         harness.runFor(100 * MILLISECOND);
-        harness.send(other, "SUB y 1\r\n" + next("y", one));
+        harness.send(otherClient, "SUB y 1\r\n" + pullRequest("y", batchOfOne));
         harness.runFor(100 * MILLISECOND);
         harness.send(publisher, pub("o.1", "in", "hello"));
         harness.runFor(delay);
-        boolean alreadyDelivered = harness.receive(departing).contains("hello");
-        harness.disconnect(departing);
+        boolean alreadyDelivered = harness.receive(disconnectingClient).contains("hello");
+        harness.disconnect(disconnectingClient);
         harness.runFor(SECOND);
-        assertThat(harness.receive(other).contains("hello")).isNotEqualTo(alreadyDelivered);
+        assertThat(harness.receive(otherClient).contains("hello")).isNotEqualTo(alreadyDelivered);
     }
 
     private static int consumerLeader(ProtocolHarness harness) {
@@ -129,13 +131,13 @@ final class DisconnectedPullClientTest {
     void messageExceedingMaxBytesIsDeliveredToNextRequest() {
         ProtocolHarness harness =
                 harnessWithConsumer(",\"deliver_policy\":\"last_per_subject\",\"filter_subject\":\"o.>\"");
-        long client = harness.login(0, ProtocolHarness.APP);
+        long client = harness.login(0, ProtocolHarness.APP_CONNECT);
         harness.send(client, pub("o.1", "in", "hello"));
         harness.runFor(SECOND);
-        harness.send(client, "SUB s 5\r\n" + next("s", "{\"batch\":1,\"max_bytes\":1,\"expires\":1000000000}"));
+        harness.send(client, "SUB s 5\r\n" + pullRequest("s", "{\"batch\":1,\"max_bytes\":1,\"expires\":1000000000}"));
         harness.runFor(2 * SECOND);
         harness.receive(client);
-        harness.send(client, "SUB y 6\r\n" + next("y", "{\"batch\":1,\"no_wait\":true}"));
+        harness.send(client, "SUB y 6\r\n" + pullRequest("y", "{\"batch\":1,\"no_wait\":true}"));
         harness.runFor(SECOND);
         assertThat(harness.receive(client)).contains("hello").doesNotContain("404");
     }

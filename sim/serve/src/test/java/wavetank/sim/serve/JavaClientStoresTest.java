@@ -57,7 +57,7 @@ final class JavaClientStoresTest {
     private static ServedCluster cluster;
 
     @BeforeAll
-    static void serve() {
+    static void startCluster() {
         cluster = ServedCluster.start(ServedCluster.Settings.of("C1:3", 2, "10x"));
     }
 
@@ -91,12 +91,12 @@ final class JavaClientStoresTest {
 
     /** Retries until the call succeeds, as an application would. */
     private static <T> T retry(Callable<T> call) throws Exception {
-        long end = System.nanoTime() + TIMEOUT.toNanos();
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
         while (true) {
             try {
                 return call.call();
             } catch (IOException | JetStreamApiException e) {
-                if (System.nanoTime() > end) {
+                if (System.nanoTime() > deadline) {
                     throw e;
                 }
             }
@@ -104,11 +104,11 @@ final class JavaClientStoresTest {
     }
 
     private static void await(String description, BooleanSupplier condition) throws InterruptedException {
-        long end = System.nanoTime() + TIMEOUT.toNanos();
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
         while (!condition.getAsBoolean()) {
             assertThat(System.nanoTime())
                     .as("timed out waiting for " + description)
-                    .isLessThan(end);
+                    .isLessThan(deadline);
             Thread.sleep(5);
         }
     }
@@ -117,7 +117,7 @@ final class JavaClientStoresTest {
      * Returns whether all replicas are current. As on real servers, a consumer placed on a lagging replica returns
      * stale data.
      */
-    private static boolean isCurrent(Connection connection, String stream) {
+    private static boolean allReplicasCurrent(Connection connection, String stream) {
         try {
             return connection.jetStreamManagement().getStreamInfo(stream).getClusterInfo().getReplicas().stream()
                     .allMatch(Replica::isCurrent);
@@ -140,16 +140,16 @@ final class JavaClientStoresTest {
                             .replicas(3)
                             .build());
             KeyValue bucket = connection.keyValue("CONFIG");
-            List<String> seen = new CopyOnWriteArrayList<>();
+            List<String> watchEvents = new CopyOnWriteArrayList<>();
             bucket.watchAll(new KeyValueWatcher() {
                 @Override
                 public void watch(KeyValueEntry entry) {
-                    seen.add(entry.getKey() + " " + entry.getOperation());
+                    watchEvents.add(entry.getKey() + " " + entry.getOperation());
                 }
 
                 @Override
                 public void endOfData() {
-                    seen.add("end of data");
+                    watchEvents.add("end of data");
                 }
             });
             bucket.put("color", "red");
@@ -163,7 +163,7 @@ final class JavaClientStoresTest {
             assertThat(retry(() -> bucket.get("color").getValueAsString())).isEqualTo("blue");
             retry(() -> bucket.put("size", "large"));
             restartKilledServers();
-            await("the restarted replica to catch up", () -> isCurrent(connection, "KV_CONFIG"));
+            await("the restarted replica to catch up", () -> allReplicasCurrent(connection, "KV_CONFIG"));
             assertThat(retry(() -> bucket.history("color")).stream().map(KeyValueEntry::getValueAsString))
                     .containsExactly("red", "green", "blue");
             retry(() -> {
@@ -176,8 +176,8 @@ final class JavaClientStoresTest {
             bucket.purge("color");
             assertThat(bucket.history("color").stream().map(KeyValueEntry::getOperation))
                     .containsExactly(KeyValueOperation.PURGE);
-            await("the purge event", () -> seen.contains("color PURGE"));
-            assertThat(seen).startsWith("end of data", "color PUT").contains("size PUT", "shape DELETE");
+            await("the purge event", () -> watchEvents.contains("color PURGE"));
+            assertThat(watchEvents).startsWith("end of data", "color PUT").contains("size PUT", "shape DELETE");
         }
     }
 
@@ -206,7 +206,8 @@ final class JavaClientStoresTest {
         }
     }
 
-    private static void publish(Connection connection, String stream, Set<String> acknowledged) throws Exception {
+    private static void publishAcrossKillAndStepDown(Connection connection, String stream, Set<String> acknowledged)
+            throws Exception {
         JetStream publisher = connection.jetStream();
         for (int i = 0; i < MESSAGES; i++) {
             if (i == MESSAGES / 3) {
@@ -225,7 +226,7 @@ final class JavaClientStoresTest {
         }
     }
 
-    private static void create(Connection connection, String name) throws Exception {
+    private static void createStream(Connection connection, String name) throws Exception {
         retry(() -> connection
                 .jetStreamManagement()
                 .addStream(StreamConfiguration.builder()
@@ -237,11 +238,11 @@ final class JavaClientStoresTest {
 
     @Test
     void pushConsumersReceiveAllAcknowledgedMessagesAcrossKillAndStepDown() throws Exception {
-        try (Connection publishing = connect();
-                Connection consuming = connect()) {
-            create(publishing, "PUSHED");
+        try (Connection publisherConnection = connect();
+                Connection consumerConnection = connect()) {
+            createStream(publisherConnection, "PUSHED");
             Set<String> received = new ConcurrentSkipListSet<>();
-            Dispatcher dispatcher = consuming.createDispatcher();
+            Dispatcher dispatcher = consumerConnection.createDispatcher();
             PushSubscribeOptions options = PushSubscribeOptions.builder()
                     .configuration(ConsumerConfiguration.builder()
                             .durable("D")
@@ -250,7 +251,7 @@ final class JavaClientStoresTest {
                             .build())
                     .build();
             for (int member = 0; member < 2; member++) {
-                consuming
+                consumerConnection
                         .jetStream()
                         .subscribe(
                                 "PUSHED.>",
@@ -264,7 +265,7 @@ final class JavaClientStoresTest {
                                 options);
             }
             SortedSet<String> acknowledged = new TreeSet<>();
-            publish(publishing, "PUSHED", acknowledged);
+            publishAcrossKillAndStepDown(publisherConnection, "PUSHED", acknowledged);
             await("all acknowledged messages", () -> received.containsAll(acknowledged));
         }
     }
@@ -272,8 +273,8 @@ final class JavaClientStoresTest {
     @Test
     void orderedConsumersMissNothingAndRepeatNothing() throws Exception {
         try (Connection connection = connect()) {
-            create(connection, "ORDERED");
-            JetStreamSubscription pushed = connection
+            createStream(connection, "ORDERED");
+            JetStreamSubscription pushSubscription = connection
                     .jetStream()
                     .subscribe(
                             "ORDERED.>",
@@ -283,7 +284,7 @@ final class JavaClientStoresTest {
                                             .idleHeartbeat(HEARTBEAT)
                                             .build())
                                     .build());
-            List<String> pulled = new CopyOnWriteArrayList<>();
+            List<String> pulledBodies = new CopyOnWriteArrayList<>();
             SortedSet<String> acknowledged = new TreeSet<>();
             try (MessageConsumer consumer = connection
                     .getStreamContext("ORDERED")
@@ -292,19 +293,19 @@ final class JavaClientStoresTest {
                             io.nats.client.ConsumeOptions.builder()
                                     .expiresIn(1_000)
                                     .build(),
-                            message -> pulled.add(text(message.getData())))) {
-                publish(connection, "ORDERED", acknowledged);
-                await("all acknowledged messages", () -> pulled.size() >= MESSAGES);
+                            message -> pulledBodies.add(text(message.getData())))) {
+                publishAcrossKillAndStepDown(connection, "ORDERED", acknowledged);
+                await("all acknowledged messages", () -> pulledBodies.size() >= MESSAGES);
                 assertThat(consumer.isStopped()).isFalse();
             }
             List<String> received = new ArrayList<>();
-            for (Message message = pushed.nextMessage(TIMEOUT);
+            for (Message message = pushSubscription.nextMessage(TIMEOUT);
                     message != null && received.size() < MESSAGES;
-                    message = received.size() < MESSAGES ? pushed.nextMessage(TIMEOUT) : null) {
+                    message = received.size() < MESSAGES ? pushSubscription.nextMessage(TIMEOUT) : null) {
                 received.add(text(message.getData()));
             }
             assertThat(received).containsExactlyElementsOf(acknowledged);
-            assertThat(pulled).containsExactlyElementsOf(acknowledged);
+            assertThat(pulledBodies).containsExactlyElementsOf(acknowledged);
         }
     }
 }

@@ -40,7 +40,7 @@ final class JavaClientTest {
     private static ServedCluster cluster;
 
     @BeforeAll
-    static void serve() {
+    static void startCluster() {
         cluster = ServedCluster.start(ServedCluster.Settings.of("C1:3", 1, "10x"));
     }
 
@@ -67,7 +67,8 @@ final class JavaClientTest {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    private static StreamInfo create(Connection connection, String name) throws IOException, JetStreamApiException {
+    private static StreamInfo createStream(Connection connection, String name)
+            throws IOException, JetStreamApiException {
         return connection
                 .jetStreamManagement()
                 .addStream(StreamConfiguration.builder()
@@ -84,7 +85,7 @@ final class JavaClientTest {
                 Connection second = connect(cluster.url(1))) {
             Subscription subscription = second.subscribe("plain.*.x");
             second.flush(Duration.ofSeconds(2));
-            assertThat(request(first, second)).isEqualTo("pong");
+            assertThat(requestPong(first, second)).isEqualTo("pong");
             first.publish("plain.a.x", bytes("hello"));
             Message message = subscription.nextMessage(Duration.ofSeconds(2));
             assertThat(message.getSubject()).isEqualTo("plain.a.x");
@@ -92,7 +93,7 @@ final class JavaClientTest {
         }
     }
 
-    private static String request(Connection first, Connection second) throws InterruptedException {
+    private static String requestPong(Connection first, Connection second) throws InterruptedException {
         io.nats.client.Dispatcher dispatcher =
                 second.createDispatcher(message -> second.publish(message.getReplyTo(), bytes("pong")));
         dispatcher.subscribe("ping", "queue");
@@ -117,15 +118,15 @@ final class JavaClientTest {
     void managesStreamsAndDeduplicatesPublishes() throws Exception {
         try (Connection connection = connect(cluster.urls())) {
             assertThat(connection.getServerInfo().getVersion()).isEqualTo("2.14.5");
-            StreamInfo created = create(connection, "MANAGED");
+            StreamInfo created = createStream(connection, "MANAGED");
             assertThat(created.getClusterInfo().getReplicas()).hasSize(2);
-            JetStream stream = connection.jetStream();
+            JetStream jetStream = connection.jetStream();
             PublishOptions options = PublishOptions.builder()
                     .messageId("one")
                     .expectedStream("MANAGED")
                     .build();
-            PublishAck first = stream.publish("MANAGED.a", bytes("1"), options);
-            PublishAck second = stream.publish("MANAGED.a", bytes("1"), options);
+            PublishAck first = jetStream.publish("MANAGED.a", bytes("1"), options);
+            PublishAck second = jetStream.publish("MANAGED.a", bytes("1"), options);
             assertThat(List.of(first.getSeqno(), second.getSeqno())).containsExactly(1L, 1L);
             assertThat(second.isDuplicate()).isTrue();
             JetStreamManagement management = connection.jetStreamManagement();
@@ -140,12 +141,12 @@ final class JavaClientTest {
     @Test
     void pullConsumerDeliversAndAcceptsAcks() throws Exception {
         try (Connection connection = connect(cluster.urls())) {
-            create(connection, "PULLED");
-            JetStream stream = connection.jetStream();
+            createStream(connection, "PULLED");
+            JetStream jetStream = connection.jetStream();
             for (int i = 1; i <= 5; i++) {
-                stream.publish("PULLED.x", bytes("m" + i));
+                jetStream.publish("PULLED.x", bytes("m" + i));
             }
-            ConsumerContext consumer = consumer(connection, "PULLED");
+            ConsumerContext consumer = createConsumer(connection, "PULLED");
             List<String> bodies = new ArrayList<>();
             for (int i = 0; i < 5; i++) {
                 Message message = consumer.next(Duration.ofSeconds(5));
@@ -158,7 +159,7 @@ final class JavaClientTest {
         }
     }
 
-    private static ConsumerContext consumer(Connection connection, String stream) throws Exception {
+    private static ConsumerContext createConsumer(Connection connection, String stream) throws Exception {
         return connection
                 .getStreamContext(stream)
                 .createOrUpdateConsumer(
@@ -168,26 +169,27 @@ final class JavaClientTest {
     @Test
     void nothingAcknowledgedIsLostWhenTheLeaderIsKilledAndAnotherStepsDown() throws Exception {
         try (Connection connection = connect(cluster.urls())) {
-            StreamInfo info = create(connection, "SAFE");
+            StreamInfo info = createStream(connection, "SAFE");
             SortedSet<String> acknowledged = new TreeSet<>();
-            JetStream stream = connection.jetStream();
+            JetStream jetStream = connection.jetStream();
             for (int i = 0; i < MESSAGES; i++) {
                 if (i == MESSAGES / 3) {
                     String leader = info.getClusterInfo().getLeader();
                     assertThat(cluster.execute("kill " + leader).isOk()).isTrue();
                 } else if (i == 2 * MESSAGES / 3) {
-                    assertThat(cluster.execute("start " + downServer()).isOk()).isTrue();
+                    assertThat(cluster.execute("start " + killedServer()).isOk())
+                            .isTrue();
                     assertThat(cluster.execute("nats stream cluster step-down SAFE"))
                             .isNotNull();
                 }
-                publishUntilAcknowledged(stream, String.format("%03d", i), acknowledged);
+                publishUntilAcknowledged(jetStream, String.format("%03d", i), acknowledged);
             }
             assertThat(acknowledged).hasSize(MESSAGES);
             assertThat(consumeAll(connection, "SAFE", acknowledged.size())).containsAll(acknowledged);
         }
     }
 
-    private static String downServer() {
+    private static String killedServer() {
         String status = cluster.execute("status").text();
         for (String word : status.split(" ")) {
             if (word.endsWith("=killed")) {
@@ -198,16 +200,16 @@ final class JavaClientTest {
     }
 
     /** Retries with the same message id until the publish is acknowledged, as an application would. */
-    private static void publishUntilAcknowledged(JetStream stream, String body, SortedSet<String> acknowledged)
+    private static void publishUntilAcknowledged(JetStream jetStream, String body, SortedSet<String> acknowledged)
             throws InterruptedException {
         PublishOptions options = PublishOptions.builder()
                 .messageId("id-" + body)
                 .streamTimeout(Duration.ofSeconds(1))
                 .build();
-        long end = System.nanoTime() + Duration.ofSeconds(20).toNanos();
-        while (!acknowledged.contains(body) && System.nanoTime() < end) {
+        long deadline = System.nanoTime() + Duration.ofSeconds(20).toNanos();
+        while (!acknowledged.contains(body) && System.nanoTime() < deadline) {
             try {
-                stream.publish("SAFE.x", bytes(body), options);
+                jetStream.publish("SAFE.x", bytes(body), options);
                 acknowledged.add(body);
             } catch (IOException | JetStreamApiException e) {
                 Thread.onSpinWait();
@@ -216,10 +218,10 @@ final class JavaClientTest {
     }
 
     private static SortedSet<String> consumeAll(Connection connection, String stream, int count) throws Exception {
-        ConsumerContext consumer = consumer(connection, stream);
+        ConsumerContext consumer = createConsumer(connection, stream);
         SortedSet<String> bodies = new TreeSet<>();
-        long end = System.nanoTime() + Duration.ofSeconds(20).toNanos();
-        while (bodies.size() < count && System.nanoTime() < end) {
+        long deadline = System.nanoTime() + Duration.ofSeconds(20).toNanos();
+        while (bodies.size() < count && System.nanoTime() < deadline) {
             FetchConsumeOptions options = FetchConsumeOptions.builder()
                     .maxMessages(count)
                     .expiresIn(1_000)

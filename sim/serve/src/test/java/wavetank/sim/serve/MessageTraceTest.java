@@ -32,10 +32,10 @@ final class MessageTraceTest {
             throws IOException, URISyntaxException {
         Path file = Path.of(Objects.requireNonNull(MessageTraceTest.class.getResource("/serve/traces/" + fileName))
                 .toURI());
-        List<String> real = Files.readAllLines(file);
+        List<String> recorded = Files.readAllLines(file);
         assertThat(normalize(WireTranscript.run(
-                        real, new SimulatedTranscriptTransport(ProtocolHarness.withZoneTags(topology, seed)))))
-                .isEqualTo(normalize(real));
+                        recorded, new SimulatedTranscriptTransport(ProtocolHarness.withZoneTags(topology, seed)))))
+                .isEqualTo(normalize(recorded));
     }
 
     @ParameterizedTest
@@ -58,25 +58,25 @@ final class MessageTraceTest {
      * already be the leader.
      */
     private static List<String> normalize(List<String> transcript) {
-        List<String> all = new ArrayList<>();
+        List<String> normalized = new ArrayList<>();
         List<String> received = new ArrayList<>();
         for (String line : transcript) {
             if (!line.startsWith("  ")) {
-                all.addAll(sorted(received));
+                normalized.addAll(sorted(received));
                 received.clear();
-                all.add(line);
-            } else if (!all.get(all.size() - 1).contains("LEADER.STEPDOWN")) {
+                normalized.add(line);
+            } else if (!normalized.get(normalized.size() - 1).contains("LEADER.STEPDOWN")) {
                 received.add(line);
             }
         }
-        all.addAll(sorted(received));
-        return all;
+        normalized.addAll(sorted(received));
+        return normalized;
     }
 
     private static List<String> sorted(List<String> received) {
         return withNamedHops(String.join("\n", received))
                 .lines()
-                .map(MessageTraceTest::withSortedSteps)
+                .map(MessageTraceTest::withSortedEvents)
                 .sorted()
                 .toList();
     }
@@ -86,19 +86,21 @@ final class MessageTraceTest {
         String named = received;
         Matcher hop = HOP.matcher(received);
         while (hop.find()) {
-            String number = "(Nats-Trace-Hop(?:: |\":\\[\")|\"hop\":\")" + Pattern.quote(hop.group(2)) + "(?=[\"|\\]])";
-            named = named.replaceAll(number, "$1to " + hop.group(1));
+            String hopIdRegex =
+                    "(Nats-Trace-Hop(?:: |\":\\[\")|\"hop\":\")" + Pattern.quote(hop.group(2)) + "(?=[\"|\\]])";
+            named = named.replaceAll(hopIdRegex, "$1to " + hop.group(1));
         }
         return named;
     }
 
-    private static String withSortedSteps(String line) {
-        int steps = line.indexOf("{\"type\":\"in\"");
-        if (steps < 0) {
+    private static String withSortedEvents(String line) {
+        int eventsStart = line.indexOf("{\"type\":\"in\"");
+        if (eventsStart < 0) {
             return line;
         }
-        String[] sorted = line.substring(steps, line.length() - "]}".length()).split(",(?=\\{\"type\")");
+        String[] sorted =
+                line.substring(eventsStart, line.length() - "]}".length()).split(",(?=\\{\"type\")");
         Arrays.sort(sorted);
-        return line.substring(0, steps) + String.join(",", sorted);
+        return line.substring(0, eventsStart) + String.join(",", sorted);
     }
 }

@@ -16,7 +16,7 @@ final class ProtocolFuzzTest {
 
     @Property(tries = 100)
     void invalidCommandsDoNotAffectOtherClients(@ForAll("commandSequences") @Size(max = 15) List<String> parts) {
-        int before = HARNESS.driver().connectionCount();
+        int initialConnectionCount = HARNESS.driver().connectionCount();
         long client = HARNESS.connect(0);
         for (String part : parts) {
             HARNESS.send(client, part);
@@ -25,12 +25,12 @@ final class ProtocolFuzzTest {
         if (!HARNESS.isClosed(client)) {
             HARNESS.handle(new ExternalInput.Disconnected(client));
         }
-        assertThat(HARNESS.driver().connectionCount()).isEqualTo(before);
+        assertThat(HARNESS.driver().connectionCount()).isEqualTo(initialConnectionCount);
         assertThat(runValidClient()).contains("MSG test 1 2\r\nok\r\n");
     }
 
     private static String runValidClient() {
-        long client = HARNESS.login(1, ProtocolHarness.APP);
+        long client = HARNESS.login(1, ProtocolHarness.APP_CONNECT);
         HARNESS.send(client, "SUB test 1\r\nPUB test 2\r\nok\r\n");
         String received = HARNESS.receive(client);
         HARNESS.handle(new ExternalInput.Disconnected(client));
@@ -40,9 +40,9 @@ final class ProtocolFuzzTest {
     @Provide
     Arbitrary<List<String>> commandSequences() {
         return Arbitraries.of(
-                        ProtocolHarness.APP,
-                        ProtocolHarness.APP,
-                        ProtocolHarness.ADMIN,
+                        ProtocolHarness.APP_CONNECT,
+                        ProtocolHarness.APP_CONNECT,
+                        ProtocolHarness.ADMIN_CONNECT,
                         "PING\r\n",
                         "PONG\r\n",
                         "CONNECT {}\r\n",

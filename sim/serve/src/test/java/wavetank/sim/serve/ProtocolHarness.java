@@ -23,16 +23,16 @@ import wavetank.sim.wire.ClientOperationParser;
  * received.
  */
 final class ProtocolHarness implements NetworkFrontend {
-    static final String APP = "CONNECT"
+    static final String APP_CONNECT = "CONNECT"
             + " {\"verbose\":false,\"pedantic\":false,\"user\":\"app\",\"pass\":\"app\",\"protocol\":1,\"headers\":true,\"no_responders\":true}\r\n";
-    static final String ADMIN = "CONNECT"
+    static final String ADMIN_CONNECT = "CONNECT"
             + " {\"verbose\":false,\"pedantic\":false,\"user\":\"admin\",\"pass\":\"s3cr3t!\",\"protocol\":1,\"headers\":true,\"no_responders\":true}\r\n";
 
     private static final int FIRST_PORT = 25_001;
-    private static final long TIMEOUT = 30_000_000;
+    private static final long TIMEOUT_MICROS = 30_000_000;
 
     private static final class TestClient {
-        final ClientOperationParser reader = new ClientOperationParser();
+        final ClientOperationParser parser = new ClientOperationParser();
         final StringBuilder received = new StringBuilder();
         boolean closed;
     }
@@ -43,7 +43,7 @@ final class ProtocolHarness implements NetworkFrontend {
     private final List<String> listenerEvents = new ArrayList<>();
     private final List<ExternalInput> pendingListenerInputs = new ArrayList<>();
     private final List<MonitoringEndpoint.Response> httpResponses = new ArrayList<>();
-    private final List<String> lines;
+    private final List<String> recordedLines;
     private long lastConnectionId;
 
     private ProtocolHarness(ScenarioRun run, ControlOutput output, String topology, long seed) {
@@ -52,7 +52,8 @@ final class ProtocolHarness implements NetworkFrontend {
         run.cluster().servers().forEach(server -> ports.add(FIRST_PORT + server.index()));
         this.driver =
                 new SimulationDriver(run.cluster(), new ControlInterpreter(run, output, new TimeScale(1)), ports, this);
-        this.lines = new ArrayList<>(SessionRecording.header(new SessionRecording.Source(topology, ""), seed, ports));
+        this.recordedLines =
+                new ArrayList<>(SessionRecording.header(new SessionRecording.Source(topology, ""), seed, ports));
         driver.flush();
     }
 
@@ -66,11 +67,11 @@ final class ProtocolHarness implements NetworkFrontend {
      */
     static ProtocolHarness withZoneTags(String topology, long seed) {
         List<Topology.Cluster> clusters = new ArrayList<>();
-        int zones = 0;
+        int serverIndex = 0;
         for (Topology.Cluster cluster : TopologySpecParser.parse(topology).clusters()) {
             List<Topology.Server> servers = new ArrayList<>();
             for (Topology.Server s : cluster.servers()) {
-                List<String> tags = List.of("az:" + (zones++ % 3 + 1));
+                List<String> tags = List.of("az:" + (serverIndex++ % 3 + 1));
                 servers.add(new Topology.Server(s.name(), tags, s.maxMemory(), s.maxFile(), s.config(), s.ports()));
             }
             clusters.add(new Topology.Cluster(cluster.name(), servers));
@@ -106,41 +107,41 @@ final class ProtocolHarness implements NetworkFrontend {
 
     /** Opens a connection, which receives INFO, and returns its number. */
     long connect(int server) {
-        long number = ++lastConnectionId;
-        clients.put(number, new TestClient());
-        handle(new ExternalInput.Connected(number, server));
-        return number;
+        long connection = ++lastConnectionId;
+        clients.put(connection, new TestClient());
+        handle(new ExternalInput.Connected(connection, server));
+        return connection;
     }
 
     /** Closes a connection from the client side. */
-    void disconnect(long number) {
-        if (!isClosed(number)) {
-            client(number).closed = true;
-            handle(new ExternalInput.Disconnected(number));
+    void disconnect(long connection) {
+        if (!isClosed(connection)) {
+            client(connection).closed = true;
+            handle(new ExternalInput.Disconnected(connection));
         }
     }
 
     /** Connects and authenticates a client, and discards the handshake output. */
     long login(int server, String connect) {
-        long number = connect(server);
-        send(number, connect + "PING\r\n");
-        receive(number);
-        return number;
+        long connection = connect(server);
+        send(connection, connect + "PING\r\n");
+        receive(connection);
+        return connection;
     }
 
-    void send(long number, String text) {
+    void send(long connection, String text) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-        TestClient client = client(number);
-        client.reader.parse(
-                bytes, 0, bytes.length, command -> handle(new ExternalInput.CommandReceived(number, command)));
+        TestClient client = client(connection);
+        client.parser.parse(
+                bytes, 0, bytes.length, command -> handle(new ExternalInput.CommandReceived(connection, command)));
     }
 
-    private TestClient client(long number) {
-        return Objects.requireNonNull(clients.get(number));
+    private TestClient client(long connection) {
+        return Objects.requireNonNull(clients.get(connection));
     }
 
     void handle(ExternalInput input) {
-        lines.add(SessionRecording.formatInput(driver.now(), input));
+        recordedLines.add(SessionRecording.formatInput(driver.now(), input));
         driver.handle(input);
         driver.flush();
         List<ExternalInput> next = List.copyOf(pendingListenerInputs);
@@ -150,21 +151,21 @@ final class ProtocolHarness implements NetworkFrontend {
 
     /** Returns the recording of the session as if it ended now. */
     List<String> recording() {
-        List<String> all = new ArrayList<>(lines);
+        List<String> all = new ArrayList<>(recordedLines);
         all.add(SessionRecording.formatEnd(driver.now(), driver.digest()));
         return all;
     }
 
     /** Returns the client's output since the previous call. */
-    String receive(long number) {
-        StringBuilder received = client(number).received;
+    String receive(long connection) {
+        StringBuilder received = client(connection).received;
         String text = received.toString();
         received.setLength(0);
         return text;
     }
 
-    boolean isClosed(long number) {
-        return client(number).closed;
+    boolean isClosed(long connection) {
+        return client(connection).closed;
     }
 
     void runFor(long micros) {
@@ -174,7 +175,7 @@ final class ProtocolHarness implements NetworkFrontend {
 
     /** Advances time in 1 ms steps until the condition is true. */
     void await(String description, BooleanSupplier condition) {
-        long end = driver.now() + TIMEOUT;
+        long end = driver.now() + TIMEOUT_MICROS;
         while (!condition.getAsBoolean()) {
             if (driver.now() > end) {
                 throw new AssertionError("timed out waiting for " + description);
@@ -184,9 +185,9 @@ final class ProtocolHarness implements NetworkFrontend {
     }
 
     /** Advances time until the client's output contains {@code text}, and returns that output. */
-    String waitFor(long number, String text) {
-        await(text, () -> client(number).received.indexOf(text) >= 0);
-        return receive(number);
+    String waitFor(long connection, String text) {
+        await(text, () -> client(connection).received.indexOf(text) >= 0);
+        return receive(connection);
     }
 
     ControlResponse execute(String line) {

@@ -34,15 +34,15 @@ final class RealNatsCliTest {
     private static RealNatsCli cli;
 
     @BeforeAll
-    static void serve() throws Exception {
+    static void startCluster() throws Exception {
         Optional<RealNatsCli> found = RealNatsCli.find(home, "RealNatsCliTest");
         Assumptions.assumeTrue(found.isPresent(), "the nats CLI is not installed");
         cli = found.get();
         cluster = ServedCluster.start(ServedCluster.Settings.of("C1:3", 1, "1x"));
-        assertThat(app("stream add ORDERS --subjects orders.> --replicas 3 --defaults")
+        assertThat(runAsApp("stream add ORDERS --subjects orders.> --replicas 3 --defaults")
                         .text())
                 .contains("Stream ORDERS was created");
-        assertThat(app("consumer add ORDERS NEW --pull --defaults").exit()).isZero();
+        assertThat(runAsApp("consumer add ORDERS NEW --pull --defaults").exit()).isZero();
     }
 
     @AfterAll
@@ -58,11 +58,11 @@ final class RealNatsCliTest {
         return Objects.requireNonNull(cluster);
     }
 
-    private static Result app(String command) throws IOException, InterruptedException {
+    private static Result runAsApp(String command) throws IOException, InterruptedException {
         return run("app", command);
     }
 
-    private static Result admin(String command) throws IOException, InterruptedException {
+    private static Result runAsAdmin(String command) throws IOException, InterruptedException {
         return run("admin", command);
     }
 
@@ -94,63 +94,63 @@ final class RealNatsCliTest {
 
     @Test
     void streamAndConsumerReportsMatchBuiltInCli() throws Exception {
-        assertThat(app("pub --jetstream orders.new one").text()).contains("Stored in Stream: ORDERS");
-        assertSameAsBuiltInCli(app("stream info ORDERS"), "stream info ORDERS");
-        assertSameAsBuiltInCli(app("stream ls --subject orders.>"), "stream ls --subject orders.>");
-        assertSameAsBuiltInCli(app("consumer info ORDERS NEW"), "consumer info ORDERS NEW");
-        assertSameAsBuiltInCli(app("consumer report ORDERS"), "consumer report ORDERS");
+        assertThat(runAsApp("pub --jetstream orders.new one").text()).contains("Stored in Stream: ORDERS");
+        assertSameAsBuiltInCli(runAsApp("stream info ORDERS"), "stream info ORDERS");
+        assertSameAsBuiltInCli(runAsApp("stream ls --subject orders.>"), "stream ls --subject orders.>");
+        assertSameAsBuiltInCli(runAsApp("consumer info ORDERS NEW"), "consumer info ORDERS NEW");
+        assertSameAsBuiltInCli(runAsApp("consumer report ORDERS"), "consumer report ORDERS");
     }
 
     @Test
     void messagesAreConsumedAndAcknowledged() throws Exception {
-        assertThat(app("stream add CONSUMED --subjects consumed --replicas 3 --defaults")
+        assertThat(runAsApp("stream add CONSUMED --subjects consumed --replicas 3 --defaults")
                         .exit())
                 .isZero();
-        assertThat(app("consumer add CONSUMED C --pull --defaults").exit()).isZero();
-        assertThat(app("pub --jetstream consumed hello").exit()).isZero();
-        assertThat(app("consumer next CONSUMED C").text()).contains("hello", "Acknowledged message");
-        assertThat(app("consumer info CONSUMED C").text()).contains("Outstanding Acks: 0 out of maximum 1,000");
-        Result removed = app("stream rm CONSUMED -f");
+        assertThat(runAsApp("consumer add CONSUMED C --pull --defaults").exit()).isZero();
+        assertThat(runAsApp("pub --jetstream consumed hello").exit()).isZero();
+        assertThat(runAsApp("consumer next CONSUMED C").text()).contains("hello", "Acknowledged message");
+        assertThat(runAsApp("consumer info CONSUMED C").text()).contains("Outstanding Acks: 0 out of maximum 1,000");
+        Result removed = runAsApp("stream rm CONSUMED -f");
         assertThat(removed.exit()).as(removed.text()).isZero();
     }
 
     @Test
-    void requestsFindResponders() throws Exception {
-        assertThat(app("request nobody hi").text()).contains("No responders are available");
-        assertThat(app("account info").text()).contains("Account: APP", "Connected Server Name: n1-c1");
+    void reportsNoRespondersAccountInfoAndAuthorizationViolation() throws Exception {
+        assertThat(runAsApp("request nobody hi").text()).contains("No responders are available");
+        assertThat(runAsApp("account info").text()).contains("Account: APP", "Connected Server Name: n1-c1");
         assertThat(run("nobody", "rtt").text()).contains("Authorization Violation");
     }
 
     @Test
     void leadersStepDown() throws Exception {
-        assertThat(app("stream add STEPDOWN --subjects stepdown --replicas 3 --defaults")
+        assertThat(runAsApp("stream add STEPDOWN --subjects stepdown --replicas 3 --defaults")
                         .exit())
                 .isZero();
-        assertThat(app("stream cluster step-down STEPDOWN").text()).contains("New leader elected");
-        assertThat(admin("server cluster step-down").text()).contains("New leader elected");
+        assertThat(runAsApp("stream cluster step-down STEPDOWN").text()).contains("New leader elected");
+        assertThat(runAsAdmin("server cluster step-down").text()).contains("New leader elected");
     }
 
     @Test
     void theSystemAccountSeesAllServers() throws Exception {
-        String list = admin("server list").text();
+        String list = runAsAdmin("server list").text();
         assertThat(list).contains("n1-c1", "n2-c1", "n3-c1");
-        assertThat(admin("server report jetstream").text())
+        assertThat(runAsAdmin("server report jetstream").text())
                 .contains("RAFT Meta Group Information", "n1-c1", "n2-c1", "n3-c1");
-        assertThat(admin("server ping").text()).contains("3 replies");
+        assertThat(runAsAdmin("server ping").text()).contains("3 replies");
     }
 
     @Test
     void restoresStreamFromBackup() throws Exception {
-        assertThat(app("stream add SAVED --subjects saved --replicas 3 --defaults")
+        assertThat(runAsApp("stream add SAVED --subjects saved --replicas 3 --defaults")
                         .exit())
                 .isZero();
-        assertThat(app("pub --jetstream saved hello --count 300").exit()).isZero();
+        assertThat(runAsApp("pub --jetstream saved hello --count 300").exit()).isZero();
         String directory = home.resolve("saved").toString();
-        assertThat(app("stream backup SAVED " + directory + " --chunk-size 1KB --window-size 2KB")
+        assertThat(runAsApp("stream backup SAVED " + directory + " --chunk-size 1KB --window-size 2KB")
                         .text())
                 .contains("Received", "chunks for stream \"SAVED\"");
-        assertThat(app("stream rm SAVED -f").exit()).isZero();
-        assertThat(app("stream restore " + directory).text())
+        assertThat(runAsApp("stream rm SAVED -f").exit()).isZero();
+        assertThat(runAsApp("stream restore " + directory).text())
                 .contains("Restored stream \"SAVED\"", "Messages: 300", "Last Sequence: 300");
     }
 }

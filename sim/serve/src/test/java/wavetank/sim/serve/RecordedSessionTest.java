@@ -36,8 +36,8 @@ final class RecordedSessionTest {
         harness.execute("nats stream add S --subjects s.> --replicas 3 --defaults");
         List<Long> clients = new ArrayList<>();
         for (int i = 0; i < SERVERS; i++) {
-            clients.add(harness.login(i, ProtocolHarness.APP));
-            clients.add(harness.login(i, ProtocolHarness.ADMIN));
+            clients.add(harness.login(i, ProtocolHarness.APP_CONNECT));
+            clients.add(harness.login(i, ProtocolHarness.ADMIN_CONNECT));
         }
         for (SessionStep step : steps) {
             perform(harness, clients, step);
@@ -51,11 +51,11 @@ final class RecordedSessionTest {
 
     /** Returns the first differing line, because a full trace is too long to print. */
     private static String firstDifference(String original, String replayed) {
-        List<String> before = original.lines().toList();
-        List<String> after = replayed.lines().toList();
-        for (int i = 0; i < Math.max(before.size(), after.size()); i++) {
-            String expected = i < before.size() ? before.get(i) : "(nothing)";
-            String actual = i < after.size() ? after.get(i) : "(nothing)";
+        List<String> originalLines = original.lines().toList();
+        List<String> replayedLines = replayed.lines().toList();
+        for (int i = 0; i < Math.max(originalLines.size(), replayedLines.size()); i++) {
+            String expected = i < originalLines.size() ? originalLines.get(i) : "(nothing)";
+            String actual = i < replayedLines.size() ? replayedLines.get(i) : "(nothing)";
             if (!expected.equals(actual)) {
                 return "line " + i + " was  " + expected + "\nand now is " + actual;
             }
@@ -75,7 +75,8 @@ final class RecordedSessionTest {
             if (harness.isClosed(clients.get(clientIndex))) {
                 clients.set(clientIndex, harness.connect(clientIndex / 2));
                 harness.send(
-                        clients.get(clientIndex), clientIndex % 2 == 0 ? ProtocolHarness.APP : ProtocolHarness.ADMIN);
+                        clients.get(clientIndex),
+                        clientIndex % 2 == 0 ? ProtocolHarness.APP_CONNECT : ProtocolHarness.ADMIN_CONNECT);
             }
             harness.send(clients.get(clientIndex), step.input());
         }

@@ -24,14 +24,14 @@ import wavetank.sim.run.ScenarioRun;
 
 /** Tests routing between clients of different servers, faults, monitoring, control commands and replay. */
 final class ServedClusterTest {
-    private static final String LOGIN = ProtocolHarness.APP;
+    private static final String LOGIN = ProtocolHarness.APP_CONNECT;
 
     @Test
     void deliversToAllSubscribersAndOneQueueGroupMember() {
         ProtocolHarness harness = ProtocolHarness.of("C1:3", 2);
         long local = harness.login(0, LOGIN);
         long remote = harness.login(1, LOGIN);
-        long other = harness.login(2, ProtocolHarness.ADMIN);
+        long other = harness.login(2, ProtocolHarness.ADMIN_CONNECT);
         harness.send(remote, "SUB a.* 7\r\nSUB a.> q 8\r\n");
         harness.send(local, "SUB a.> q 9\r\n");
         harness.send(other, "SUB a.> 1\r\n");
@@ -163,23 +163,23 @@ final class ServedClusterTest {
         long client = harness.login(0, LOGIN);
         harness.execute("isolate n1-c1");
         harness.send(client, "PING\r\n");
-        long late = harness.connect(0);
-        harness.handle(new ExternalInput.AuthTimeout(late));
+        long unauthenticated = harness.connect(0);
+        harness.handle(new ExternalInput.AuthTimeout(unauthenticated));
         harness.runFor(500_000);
         assertThat(harness.receive(client)).isEmpty();
-        assertThat(harness.receive(late)).isEmpty();
+        assertThat(harness.receive(unauthenticated)).isEmpty();
         harness.execute("heal all");
         assertThat(harness.waitFor(client, "PONG")).startsWith("PONG\r\n");
-        assertThat(harness.waitFor(late, "INFO")).startsWith("INFO {");
-        assertThat(harness.isClosed(late)).isFalse();
-        harness.handle(new ExternalInput.PingTimer(late));
-        assertThat(harness.receive(late)).isEqualTo("-ERR 'Authentication Timeout'\r\n");
+        assertThat(harness.waitFor(unauthenticated, "INFO")).startsWith("INFO {");
+        assertThat(harness.isClosed(unauthenticated)).isFalse();
+        harness.handle(new ExternalInput.PingTimer(unauthenticated));
+        assertThat(harness.receive(unauthenticated)).isEqualTo("-ERR 'Authentication Timeout'\r\n");
     }
 
     @Test
     void clientThatIsolatesItsOwnServerStillGetsResponse() {
         ProtocolHarness harness = ProtocolHarness.of("C1:3", 5);
-        long admin = harness.login(0, ProtocolHarness.ADMIN);
+        long admin = harness.login(0, ProtocolHarness.ADMIN_CONNECT);
         harness.send(admin, "SUB in 1\r\nPUB $WAVETANK.CTL.ISOLATE in 5\r\nn1-c1\r\n");
         assertThat(harness.receive(admin)).contains("isolate n1-c1 (F1)");
         harness.send(admin, "PING\r\n");
@@ -187,7 +187,7 @@ final class ServedClusterTest {
     }
 
     @Test
-    void connectionsBreakWhenTheirServerIsIsolatedByReset() {
+    void isolationInResetModeClosesClientConnections() {
         ProtocolHarness harness = ProtocolHarness.of("C1:3", 5);
         long client = harness.login(0, LOGIN);
         harness.execute("isolate n1-c1 --mode reset");
@@ -199,7 +199,7 @@ final class ServedClusterTest {
         ProtocolHarness harness = ProtocolHarness.of("C1:3", 5);
         String id = clientId(harness.receive(harness.connect(0)));
         long client = harness.login(0, LOGIN);
-        long admin = harness.login(0, ProtocolHarness.ADMIN);
+        long admin = harness.login(0, ProtocolHarness.ADMIN_CONNECT);
         String server =
                 harness.run().cluster().servers().get(0).serverOrNull().spec().id();
         String kick = "{\"cid\":" + (Long.parseLong(id) + 1) + "}";
@@ -214,7 +214,7 @@ final class ServedClusterTest {
     @Test
     void onlySystemAccountCanSendControlCommands() {
         ProtocolHarness harness = ProtocolHarness.of("C1:3", 6);
-        long admin = harness.login(0, ProtocolHarness.ADMIN);
+        long admin = harness.login(0, ProtocolHarness.ADMIN_CONNECT);
         harness.send(admin, "SUB in 1\r\nPUB $WAVETANK.CTL.KILL in 5\r\nn3-c1\r\n");
         assertThat(harness.receive(admin)).contains("{\"ok\":").contains("kill n3-c1");
         harness.send(admin, "PUB $WAVETANK.CTL.KILL in 5\r\nn3-c1\r\n");
@@ -342,13 +342,13 @@ final class ServedClusterTest {
         String before = harness.httpGet(0, "/connz").body();
         request(harness, client, "DIRECT.GET.S", "{\"seq\":1}");
         String after = harness.httpGet(0, "/connz").body();
-        int status = "NATS/1.0 404 Message Not Found\r\n\r\n".length();
-        assertThat(outBytes(after) - outBytes(before)).isEqualTo(status);
+        int statusHeaderLength = "NATS/1.0 404 Message Not Found\r\n\r\n".length();
+        assertThat(outBytes(after) - outBytes(before)).isEqualTo(statusHeaderLength);
     }
 
-    private static void request(ProtocolHarness harness, long client, String call, String body) {
+    private static void request(ProtocolHarness harness, long client, String apiSubject, String body) {
         harness.receive(client);
-        harness.send(client, "PUB $JS.API." + call + " in " + body.length() + "\r\n" + body + "\r\n");
+        harness.send(client, "PUB $JS.API." + apiSubject + " in " + body.length() + "\r\n" + body + "\r\n");
         harness.waitFor(client, "MSG in 2 ");
     }
 
@@ -397,12 +397,12 @@ final class ServedClusterTest {
     @Test
     void connzUsesClientIdFromInfo() {
         ProtocolHarness harness = ProtocolHarness.of("C1:3", 13);
-        long early = harness.connect(0);
-        String first = clientId(harness.receive(early));
+        long firstClient = harness.connect(0);
+        String first = clientId(harness.receive(firstClient));
         String second = clientId(harness.receive(harness.connect(0)));
         assertThat(second).isNotEqualTo(first);
-        harness.send(early, LOGIN + "PING\r\n");
-        assertThat(clientId(harness.receive(early))).isEqualTo(first);
+        harness.send(firstClient, LOGIN + "PING\r\n");
+        assertThat(clientId(harness.receive(firstClient))).isEqualTo(first);
         assertThat(harness.httpGet(0, "/connz?cid=" + first).body())
                 .contains("\"cid\": " + first + ",", "\"num_connections\": 1");
     }
@@ -514,9 +514,9 @@ final class ServedClusterTest {
             client.setSoTimeout(30_000);
             client.getOutputStream().write((LOGIN + "PING\r\n").getBytes(StandardCharsets.US_ASCII));
             byte[] received = new byte[4_096];
-            String all = "";
-            while (!all.contains("PONG")) {
-                all += new String(received, 0, client.getInputStream().read(received), StandardCharsets.US_ASCII);
+            String handshake = "";
+            while (!handshake.contains("PONG")) {
+                handshake += new String(received, 0, client.getInputStream().read(received), StandardCharsets.US_ASCII);
             }
             cluster.execute("kill n1-c1");
             int read = client.getInputStream().read(received);

@@ -29,7 +29,7 @@ public final class ServedRun implements AutoCloseable {
     private static final long NANOS_PER_MICRO = 1_000;
 
     /** Maximum virtual µs per iteration. Beyond that, virtual time falls behind. */
-    private static final long MAX_STEP = 5_000;
+    private static final long MAX_STEP_MICROS = 5_000;
 
     private static final int MAX_RETRIES = 5;
     private static final long TIMEOUT_NANOS = 40_000_000_000L;
@@ -123,42 +123,44 @@ public final class ServedRun implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        long before = System.nanoTime();
+        long lastIterationNanos = System.nanoTime();
         while (driver.connectionCount()
                 < background.stream()
-                        .filter(started -> started.process.isAlive())
+                        .filter(backgroundProcess -> backgroundProcess.process.isAlive())
                         .count()) {
-            before = runIteration(before);
+            lastIterationNanos = runIteration(lastIterationNanos);
         }
         long graceEnd = driver.now() + CONNECT_GRACE;
         while (driver.now() < graceEnd) {
-            before = runIteration(before);
+            lastIterationNanos = runIteration(lastIterationNanos);
         }
     }
 
     /**
      * Interrupts all background programs at the same virtual time.
      *
-     * @param lines the number of output lines to wait for from each program, in start order; the wait is bounded
+     * @param expectedLineCounts the number of output lines to wait for from each program, in start order; the
+     *     wait is bounded
      * @return the result of each program
      */
-    public List<RealNatsCli.Result> stopBackgroundProcesses(List<Long> lines) {
+    public List<RealNatsCli.Result> stopBackgroundProcesses(List<Long> expectedLineCounts) {
         long deadline = driver.now() + OUTPUT_GRACE;
-        long before = System.nanoTime();
-        while (driver.now() < deadline && !havePrinted(lines)) {
-            before = runIteration(before);
+        long lastIterationNanos = System.nanoTime();
+        while (driver.now() < deadline && !havePrinted(expectedLineCounts)) {
+            lastIterationNanos = runIteration(lastIterationNanos);
         }
         try {
             List<RealNatsCli.Result> result = new ArrayList<>();
-            for (BackgroundProcess started : background) {
-                new ProcessBuilder("kill", "-INT", Long.toString(started.process.pid()))
+            for (BackgroundProcess backgroundProcess : background) {
+                new ProcessBuilder("kill", "-INT", Long.toString(backgroundProcess.process.pid()))
                         .start()
                         .waitFor();
-                if (!started.process.waitFor(INTERRUPT_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-                    started.process.destroy(); // Background processes of a shell ignore SIGINT.
+                if (!backgroundProcess.process.waitFor(INTERRUPT_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+                    backgroundProcess.process.destroy(); // Background processes of a shell ignore SIGINT.
                 }
-                result.add(new RealNatsCli.Result(started.process.waitFor(), Files.readString(started.output)));
-                Files.delete(started.output);
+                result.add(new RealNatsCli.Result(
+                        backgroundProcess.process.waitFor(), Files.readString(backgroundProcess.output)));
+                Files.delete(backgroundProcess.output);
             }
             background.clear();
             return result;
@@ -169,10 +171,10 @@ public final class ServedRun implements AutoCloseable {
         }
     }
 
-    private boolean havePrinted(List<Long> lines) {
-        for (int i = 0; i < lines.size(); i++) {
+    private boolean havePrinted(List<Long> expectedLineCounts) {
+        for (int i = 0; i < expectedLineCounts.size(); i++) {
             try (Stream<String> printed = Files.lines(background.get(i).output)) {
-                if (printed.count() < lines.get(i)) {
+                if (printed.count() < expectedLineCounts.get(i)) {
                     return false;
                 }
             } catch (IOException e) {
@@ -206,12 +208,12 @@ public final class ServedRun implements AutoCloseable {
         try {
             Process process = program.start();
             CompletableFuture<String> text = CompletableFuture.supplyAsync(() -> interact(process, interaction));
-            int others = background.size();
+            int backgroundCount = background.size();
             long startedAt = System.nanoTime();
-            long before = startedAt;
-            while (!text.isDone() || driver.connectionCount() > others) {
-                before = runIteration(before);
-                if (before - startedAt > TIMEOUT_NANOS) {
+            long lastIterationNanos = startedAt;
+            while (!text.isDone() || driver.connectionCount() > backgroundCount) {
+                lastIterationNanos = runIteration(lastIterationNanos);
+                if (lastIterationNanos - startedAt > TIMEOUT_NANOS) {
                     // Unlike Process.destroyForcibly(), this keeps the output readable.
                     process.toHandle().destroyForcibly();
                 }
@@ -234,10 +236,11 @@ public final class ServedRun implements AutoCloseable {
     }
 
     /** Advances time, handles queued inputs and returns the wall-clock time in ns. */
-    private long runIteration(long before) {
-        long wall = System.nanoTime();
+    private long runIteration(long lastIterationNanos) {
+        long nowNanos = System.nanoTime();
         if (driver.connectionCount() > 0) {
-            driver.advanceTo(driver.now() + Math.min(MAX_STEP, (wall - before) / NANOS_PER_MICRO));
+            driver.advanceTo(
+                    driver.now() + Math.min(MAX_STEP_MICROS, (nowNanos - lastIterationNanos) / NANOS_PER_MICRO));
         }
         boolean idle = queue.isEmpty();
         for (ExternalInput next = queue.poll(); next != null; next = queue.poll()) {
@@ -247,7 +250,7 @@ public final class ServedRun implements AutoCloseable {
         if (idle) {
             LockSupport.parkNanos(PARK_NANOS);
         }
-        return wall;
+        return nowNanos;
     }
 
     @Override

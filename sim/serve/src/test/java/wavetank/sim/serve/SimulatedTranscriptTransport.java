@@ -21,7 +21,7 @@ final class SimulatedTranscriptTransport implements WireTranscript.Transport {
 
     @Override
     public void connect(String client, int server) {
-        clients.put(client, harness.login(server, ProtocolHarness.APP));
+        clients.put(client, harness.login(server, ProtocolHarness.APP_CONNECT));
     }
 
     @Override

@@ -60,7 +60,7 @@ final class SocketFuzzTest {
     }
 
     @BeforeContainer
-    static void serve() {
+    static void startCluster() {
         cluster = ServedCluster.start(ServedCluster.Settings.of("C1:3", 1, "10x"));
         assertThat(cluster()
                         .execute("nats stream add S --subjects s.> --replicas 3 --max-msgs 1000 --defaults")
@@ -112,7 +112,7 @@ final class SocketFuzzTest {
 
     private static void runClient(FuzzClient client, Socket socket) throws IOException {
         if (client.login) {
-            socket.getOutputStream().write(ProtocolHarness.APP.getBytes(US_ASCII));
+            socket.getOutputStream().write(ProtocolHarness.APP_CONNECT.getBytes(US_ASCII));
         }
         socket.getOutputStream().write(client.bytes);
         if (client.reads) {
@@ -134,7 +134,8 @@ final class SocketFuzzTest {
     private static String runValidClient() throws IOException {
         try (Socket socket = connect(1)) {
             socket.getOutputStream()
-                    .write((ProtocolHarness.APP + "SUB test 1\r\nPUB test 2\r\nok\r\nPING\r\n").getBytes(US_ASCII));
+                    .write((ProtocolHarness.APP_CONNECT + "SUB test 1\r\nPUB test 2\r\nok\r\nPING\r\n")
+                            .getBytes(US_ASCII));
             StringBuilder received = new StringBuilder();
             while (received.indexOf("PONG") < 0) {
                 int next = socket.getInputStream().read();

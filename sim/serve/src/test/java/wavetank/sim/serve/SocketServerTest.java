@@ -25,13 +25,14 @@ final class SocketServerTest {
 
     private final LinkedBlockingQueue<ExternalInput> inputs = new LinkedBlockingQueue<>();
     private final CountDownLatch capacityAvailable = new CountDownLatch(1);
-    private volatile boolean full;
+    private volatile boolean queueFull;
 
     private final SocketServer sockets = new SocketServer(
             new SocketServer.InputSink() {
                 @Override
                 public void put(ExternalInput input) {
-                    boolean blocks = full; // Read first: the test may change the flag as soon as it gets the input.
+                    boolean blocks =
+                            queueFull; // Read first: the test may change the flag as soon as it gets the input.
                     inputs.add(input);
                     if (blocks) {
                         waitFor(capacityAvailable);
@@ -68,7 +69,7 @@ final class SocketServerTest {
         return socket;
     }
 
-    private ExternalInput next() throws InterruptedException {
+    private ExternalInput nextInput() throws InterruptedException {
         ExternalInput input = inputs.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         assertThat(input).isNotNull();
         return input;
@@ -78,17 +79,17 @@ final class SocketServerTest {
     void disconnectsSlowConsumer() throws IOException, InterruptedException {
         try (Socket socket = connect()) {
             assertThat(socket.isConnected()).isTrue();
-            assertThat(next()).isEqualTo(new ExternalInput.Connected(1, 0));
-            List<ExternalInput> others = new ArrayList<>();
+            assertThat(nextInput()).isEqualTo(new ExternalInput.Connected(1, 0));
+            List<ExternalInput> laterInputs = new ArrayList<>();
             byte[] chunk = new byte[256 << 10];
-            for (int sent = 0; sent < 1_000 && others.isEmpty(); sent++) {
+            for (int sent = 0; sent < 1_000 && laterInputs.isEmpty(); sent++) {
                 sockets.send(1, chunk);
-                inputs.drainTo(others);
+                inputs.drainTo(laterInputs);
             }
-            if (others.isEmpty()) {
-                others.add(next());
+            if (laterInputs.isEmpty()) {
+                laterInputs.add(nextInput());
             }
-            assertThat(others).containsExactly(new ExternalInput.Disconnected(1));
+            assertThat(laterInputs).containsExactly(new ExternalInput.Disconnected(1));
         }
     }
 
@@ -100,9 +101,9 @@ final class SocketServerTest {
     void toleratesClientResetRacingWithServerClose() throws IOException, InterruptedException {
         for (int number = 1; number <= 1_000; number++) {
             Socket socket = connect();
-            ExternalInput opened = next();
+            ExternalInput opened = nextInput();
             while (opened instanceof ExternalInput.Disconnected) {
-                opened = next();
+                opened = nextInput();
             }
             assertThat(opened).isEqualTo(new ExternalInput.Connected(number, 0));
             socket.setSoLinger(true, 0);
@@ -118,10 +119,10 @@ final class SocketServerTest {
     @Test
     void closesListenerWhileInputQueueIsFull() throws Exception {
         try (Socket socket = connect()) {
-            assertThat(next()).isEqualTo(new ExternalInput.Connected(1, 0));
-            full = true;
+            assertThat(nextInput()).isEqualTo(new ExternalInput.Connected(1, 0));
+            queueFull = true;
             socket.getOutputStream().write("PING\r\n".getBytes(US_ASCII));
-            assertThat(next()).isInstanceOf(ExternalInput.CommandReceived.class);
+            assertThat(nextInput()).isInstanceOf(ExternalInput.CommandReceived.class);
             CompletableFuture.runAsync(() -> sockets.setAccepting(0, false)).get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         }
     }
@@ -145,14 +146,14 @@ final class SocketServerTest {
     @Test
     void reopensListenerWhenPortIsBrieflyInUse() throws Exception {
         sockets.setAccepting(0, false);
-        ServerSocket held = occupyPort();
+        ServerSocket blockingSocket = occupyPort();
         CompletableFuture<Void> opened = CompletableFuture.runAsync(() -> sockets.setAccepting(0, true));
         assertThat(opened).failsWithin(100, TimeUnit.MILLISECONDS).withThrowableOfType(TimeoutException.class);
-        held.close();
+        blockingSocket.close();
         opened.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         try (Socket socket = connect()) {
             assertThat(socket.isConnected()).isTrue();
-            assertThat(next()).isEqualTo(new ExternalInput.Connected(1, 0));
+            assertThat(nextInput()).isEqualTo(new ExternalInput.Connected(1, 0));
         }
     }
 }

@@ -27,7 +27,7 @@ final class UnusualRequestsTest {
 
     @Test
     void offsetBeyondLastPageReturnsEmptyPage() {
-        long admin = harness.login(0, ProtocolHarness.ADMIN);
+        long admin = harness.login(0, ProtocolHarness.ADMIN_CONNECT);
         harness.send(admin, "SUB reply 1\r\n");
         assertThat(request(admin, "$SYS.REQ.SERVER.PING.SUBSZ", "{\"subscriptions\":true,\"offset\":2147483647}"))
                 .contains("\"offset\":2147483647");
@@ -36,7 +36,7 @@ final class UnusualRequestsTest {
     /** A Go duration is limited to about 292 years. */
     @Test
     void pauseRemainingSaturatesAtMaximumDuration() {
-        long client = harness.login(0, ProtocolHarness.APP);
+        long client = harness.login(0, ProtocolHarness.APP_CONNECT);
         harness.send(client, "SUB reply 1\r\n");
         assertThat(request(client, "$JS.API.STREAM.CREATE.S", STREAM)).contains("\"did_create\":true");
         assertThat(request(client, "$JS.API.CONSUMER.CREATE.S.C", CONSUMER)).contains("\"name\":\"C\"");

@@ -39,7 +39,7 @@ final class WireCapturesTest {
     private final JsonDiff differences = new JsonDiff();
 
     /** Maps captured reply subjects to the simulated ones. */
-    private final Map<String, String> replies = new HashMap<>();
+    private final Map<String, String> simulatedReplySubjects = new HashMap<>();
 
     @Test
     void responsesMatchCaptures() throws IOException, URISyntaxException {
@@ -56,7 +56,7 @@ final class WireCapturesTest {
     }
 
     private static List<Frame> read(Path file) throws IOException {
-        List<Frame> all = new ArrayList<>();
+        List<Frame> frames = new ArrayList<>();
         for (String line :
                 Files.readString(file).replace("<NANOS>", "1").lines().toList()) {
             String text = line.length() < 3 ? "" : line.substring(3);
@@ -64,47 +64,48 @@ final class WireCapturesTest {
                 continue;
             }
             if (text.startsWith("  ")) {
-                Frame last = all.remove(all.size() - 1);
+                Frame last = frames.remove(frames.size() - 1);
                 String block = text.length() < 4
                         ? ""
                         : text.substring(Math.min(4, text.length())).replace("\\r\\n", "\r\n");
                 boolean isBody = text.charAt(2) == 'B';
-                all.add(new Frame(
+                frames.add(new Frame(
                         last.fromClient, last.line, isBody ? last.headers : block, isBody ? block : last.body));
             } else {
-                all.add(new Frame(line.startsWith("C>"), text, "", ""));
+                frames.add(new Frame(line.startsWith("C>"), text, "", ""));
             }
         }
-        return all;
+        return frames;
     }
 
     private void replay(String name, List<Frame> frames) {
         long client = harness.connect(0);
         Deque<Frame> received = new ArrayDeque<>();
-        int number = 0;
+        int frameNumber = 0;
         for (Frame frame : frames) {
-            number++;
+            frameNumber++;
             if (frame.line.equals(CLOSED)) {
                 harness.disconnect(client);
             } else if (frame.fromClient) {
-                harness.send(client, command(frame));
+                harness.send(client, toProtocolText(frame));
                 harness.runFor(frame.line.contains("STEPDOWN") ? SECOND / 2 : 0);
             } else {
-                compare(name + " " + number, frame, next(client, received));
+                compare(name + " " + frameNumber, frame, nextFrame(client, received));
             }
         }
         harness.runFor(SECOND);
     }
 
-    private String command(Frame frame) {
+    private String toProtocolText(Frame frame) {
         String line = frame.line.replace("<PASS>", "app");
         boolean isPublish = frame.verb().equals("PUB") || frame.verb().equals("HPUB");
         if (!isPublish) {
             return line + "\r\n";
         }
         String[] tokens = line.split(" ");
-        StringBuilder text =
-                new StringBuilder(tokens[0]).append(' ').append(replies.getOrDefault(tokens[1], tokens[1]));
+        StringBuilder text = new StringBuilder(tokens[0])
+                .append(' ')
+                .append(simulatedReplySubjects.getOrDefault(tokens[1], tokens[1]));
         boolean hasHeaders = tokens[0].equals("HPUB");
         if (tokens.length == (hasHeaders ? 5 : 4)) {
             text.append(' ').append(tokens[2]);
@@ -117,7 +118,7 @@ final class WireCapturesTest {
     }
 
     /** Returns the next frame that the client receives within six seconds. */
-    private Frame next(long client, Deque<Frame> received) {
+    private Frame nextFrame(long client, Deque<Frame> received) {
         for (int i = 0; received.isEmpty() && i < 600; i++) {
             parseFrames(harness.receive(client), received);
             if (received.isEmpty()) {
@@ -128,18 +129,21 @@ final class WireCapturesTest {
     }
 
     private static void parseFrames(String text, Deque<Frame> received) {
-        int at = 0;
-        while (at < text.length()) {
-            int end = text.indexOf("\r\n", at);
-            String line = text.substring(at, end);
-            at = end + 2;
+        int offset = 0;
+        while (offset < text.length()) {
+            int end = text.indexOf("\r\n", offset);
+            String line = text.substring(offset, end);
+            offset = end + 2;
             String[] tokens = line.split(" ");
             if (tokens[0].endsWith("MSG")) {
                 int size = Integer.parseInt(tokens[tokens.length - 1]);
-                int headers = tokens[0].equals("HMSG") ? Integer.parseInt(tokens[tokens.length - 2]) : 0;
+                int headerLength = tokens[0].equals("HMSG") ? Integer.parseInt(tokens[tokens.length - 2]) : 0;
                 received.add(new Frame(
-                        false, line, text.substring(at, at + headers), text.substring(at + headers, at + size)));
-                at += size + 2;
+                        false,
+                        line,
+                        text.substring(offset, offset + headerLength),
+                        text.substring(offset + headerLength, offset + size)));
+                offset += size + 2;
             } else {
                 received.add(new Frame(false, line, "", ""));
             }
@@ -156,7 +160,7 @@ final class WireCapturesTest {
         String[] captured = expected.line.split(" ");
         String[] simulated = actual.line.split(" ");
         if (captured.length > 3 && captured.length == simulated.length) {
-            replies.put(captured[3], simulated[3]);
+            simulatedReplySubjects.put(captured[3], simulated[3]);
         }
         if (expected.body.startsWith("{")) {
             compareJson(location + " " + captured[1], expected.body, actual.body);

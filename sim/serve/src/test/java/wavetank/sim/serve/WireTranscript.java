@@ -44,7 +44,7 @@ final class WireTranscript {
     private static final String API = "api";
 
     private final Transport transport;
-    private final Map<String, List<String>> replies = new TreeMap<>();
+    private final Map<String, List<String>> replySubjectsBySid = new TreeMap<>();
     private final List<String> clients = new ArrayList<>();
     private final List<String> transcript = new ArrayList<>();
 
@@ -76,21 +76,21 @@ final class WireTranscript {
                 clients.add(tokens[0]);
                 transport.connect(tokens[0], tokens[0].charAt(0) - 'a');
             }
-            transport.send(tokens[0], command(tokens[0], tokens[1], line));
+            transport.send(tokens[0], toProtocolText(tokens[0], tokens[1], line));
             transport.runFor(STEP_MILLIS);
         }
-        int before = transcript.size();
+        int firstNewLine = transcript.size();
         receiveAll();
         for (int waited = 0;
-                tokens[1].equals(API) && !hasApiResponse(before) && waited < MAX_API_WAIT_STEPS;
+                tokens[1].equals(API) && !hasApiResponse(firstNewLine) && waited < MAX_API_WAIT_STEPS;
                 waited++) {
             transport.runFor(STEP_MILLIS);
             receiveAll();
         }
     }
 
-    private boolean hasApiResponse(int since) {
-        return transcript.subList(since, transcript.size()).stream().anyMatch(line -> line.startsWith("  " + API));
+    private boolean hasApiResponse(int fromLine) {
+        return transcript.subList(fromLine, transcript.size()).stream().anyMatch(line -> line.startsWith("  " + API));
     }
 
     private void receiveAll() {
@@ -99,50 +99,50 @@ final class WireTranscript {
         }
     }
 
-    private String command(String client, String verb, String line) {
+    private String toProtocolText(String client, String verb, String line) {
         boolean hasSid = !verb.equals("pub") && !verb.equals(API);
         String[] tokens = line.split(" ", hasSid ? 5 : 4);
         String sid = hasSid ? tokens[2] : API;
-        String subject = tokens.length > (hasSid ? 3 : 2) ? subject(tokens[hasSid ? 3 : 2]) : "";
+        String subject = tokens.length > (hasSid ? 3 : 2) ? resolveSubject(tokens[hasSid ? 3 : 2]) : "";
         String body = tokens.length > (hasSid ? 4 : 3) ? tokens[hasSid ? 4 : 3] : "";
         String inbox = "in." + client + "." + sid;
         return switch (verb) {
             case "sub" -> "SUB " + subject + " " + (body.isEmpty() ? "" : body + " ") + sid + "\r\n";
             case "unsub" -> "UNSUB " + sid + "\r\n";
-            case "pub" -> publish(subject, "", body);
-            case "req", API -> "SUB " + inbox + " " + sid + "\r\n" + publish(subject, inbox, body);
+            case "pub" -> formatPublish(subject, "", body);
+            case "req", API -> "SUB " + inbox + " " + sid + "\r\n" + formatPublish(subject, inbox, body);
             default -> throw new IllegalArgumentException(line);
         };
     }
 
-    private String subject(String word) {
+    private String resolveSubject(String word) {
         if (!word.startsWith("=")) {
             return word;
         }
         String[] reference = word.substring(1).split("#");
-        return replies.getOrDefault(reference[0], List.of()).get(Integer.parseInt(reference[1]) - 1);
+        return replySubjectsBySid.getOrDefault(reference[0], List.of()).get(Integer.parseInt(reference[1]) - 1);
     }
 
-    private static String publish(String subject, String reply, String text) {
-        String to = subject + " " + (reply.isEmpty() ? "" : reply + " ");
+    private static String formatPublish(String subject, String reply, String text) {
+        String subjects = subject + " " + (reply.isEmpty() ? "" : reply + " ");
         if (!text.startsWith("[")) {
-            return "PUB " + to + text.length() + "\r\n" + text + "\r\n";
+            return "PUB " + subjects + text.length() + "\r\n" + text + "\r\n";
         }
         int end = text.indexOf(']');
         String headers = "NATS/1.0\r\n" + text.substring(1, end).replace("|", "\r\n") + "\r\n\r\n";
         String body = text.substring(end + 1).strip();
-        return "HPUB " + to + headers.length() + " " + (headers.length() + body.length()) + "\r\n" + headers + body
-                + "\r\n";
+        return "HPUB " + subjects + headers.length() + " " + (headers.length() + body.length()) + "\r\n" + headers
+                + body + "\r\n";
     }
 
     // ---- received messages
 
     private void parseReceived(String client, String text) {
-        int at = 0;
-        while (at < text.length()) {
-            int end = text.indexOf("\r\n", at);
-            String[] tokens = text.substring(at, end).split(" ");
-            at = end + 2;
+        int offset = 0;
+        while (offset < text.length()) {
+            int end = text.indexOf("\r\n", offset);
+            String[] tokens = text.substring(offset, end).split(" ");
+            offset = end + 2;
             boolean hasHeaders = tokens[0].equals("HMSG");
             if (!hasHeaders && !tokens[0].equals("MSG")) {
                 if (!tokens[0].equals("PONG") && !tokens[0].equals("PING") && !tokens[0].equals("INFO")) {
@@ -151,21 +151,21 @@ final class WireTranscript {
                 continue;
             }
             int size = Integer.parseInt(tokens[tokens.length - 1]);
-            int headers = hasHeaders ? Integer.parseInt(tokens[tokens.length - 2]) : 0;
+            int headerLength = hasHeaders ? Integer.parseInt(tokens[tokens.length - 2]) : 0;
             String reply = tokens.length == (hasHeaders ? 6 : 5) ? tokens[3] : "";
             recordMessage(
                     tokens[1],
                     tokens[2],
                     reply,
-                    text.substring(at, at + headers),
-                    text.substring(at + headers, at + size));
-            at += size + 2;
+                    text.substring(offset, offset + headerLength),
+                    text.substring(offset + headerLength, offset + size));
+            offset += size + 2;
         }
     }
 
     private void recordMessage(String subject, String sid, String reply, String headers, String body) {
         if (!reply.isEmpty()) {
-            replies.computeIfAbsent(sid, s -> new ArrayList<>()).add(reply);
+            replySubjectsBySid.computeIfAbsent(sid, s -> new ArrayList<>()).add(reply);
         }
         List<String> tokens = new ArrayList<>(List.of(sid));
         if (!subject.startsWith("in.")) {

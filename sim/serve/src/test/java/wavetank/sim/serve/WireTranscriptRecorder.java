@@ -41,7 +41,7 @@ final class WireTranscriptRecorder implements WireTranscript.Transport {
         } catch (IOException e) {
             throw new IllegalStateException(e);
         }
-        send(client, ProtocolHarness.APP + "PING\r\n");
+        send(client, ProtocolHarness.APP_CONNECT + "PING\r\n");
         runFor(300);
         receive(client);
     }

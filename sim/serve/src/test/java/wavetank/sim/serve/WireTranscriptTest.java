@@ -33,9 +33,9 @@ final class WireTranscriptTest {
     @ParameterizedTest
     @MethodSource("transcripts")
     void clientsReceiveSameMessagesAsFromRealServers(Path file) throws IOException {
-        List<String> real = Files.readAllLines(file);
-        assertThat(bySubscription(WireTranscript.run(real, new SimulatedTranscriptTransport(HARNESS))))
-                .isEqualTo(bySubscription(real));
+        List<String> recorded = Files.readAllLines(file);
+        assertThat(bySubscription(WireTranscript.run(recorded, new SimulatedTranscriptTransport(HARNESS))))
+                .isEqualTo(bySubscription(recorded));
     }
 
     private static List<String> bySubscription(List<String> transcript) {

@@ -143,7 +143,7 @@ public final class ServeCommand implements Callable<Integer> {
             Function<Topology.Ports, OptionalInt> configuredPort) {
         List<Topology.Server> servers = scenario.topology().servers();
         int first = requested == null ? defaultPort : requested;
-        if (first < 1 || first + servers.size() - 1 > ServedCluster.LAST_PORT) {
+        if (first < 1 || first + servers.size() - 1 > ServedCluster.MAX_PORT) {
             throw new UsageException("invalid port " + first + ": the ports of all " + servers.size()
                     + " servers must be between 1 and 65535");
         }

@@ -96,7 +96,7 @@ public final class ShellCommand implements Callable<Integer> {
         RunOutput output = new TextOutput(scenario, Version.text(), outputStyle, false, console.out());
         ShellSession session = new ShellSession(
                 SOURCE, scenario, text, runSeed, outputStyle, output, console.out(), ShellCommand::write);
-        session.setPrograms(new SubprocessRunner());
+        session.setProgramRunner(new SubprocessRunner());
         return isInteractive ? runInteractive(session) : runScripted(session);
     }
 

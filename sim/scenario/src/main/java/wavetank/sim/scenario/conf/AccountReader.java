@@ -28,22 +28,22 @@ final class AccountReader {
     }
 
     /** Returns all accounts. The system account comes last and is included only if it has users. */
-    ServerFile.Accounts read(SectionValues top) {
-        ConfLocation location = top.location("accounts");
+    ServerFile.Accounts read(SectionValues topLevel) {
+        ConfLocation location = topLevel.location("accounts");
         Map<String, AccountSpec> accounts = new LinkedHashMap<>();
-        top.find("accounts").ifPresent(value -> readAccounts(value).forEach(a -> accounts.put(a.name(), a)));
-        List<AccountSpec.User> global = readGlobalUsers(top);
-        String system = systemAccountName(top, accounts);
-        AccountSpec systemAccount = accounts.remove(system);
+        topLevel.find("accounts").ifPresent(value -> readAccounts(value).forEach(a -> accounts.put(a.name(), a)));
+        List<AccountSpec.User> globalUsers = readGlobalUsers(topLevel);
+        String systemName = systemAccountName(topLevel, accounts);
+        AccountSpec systemAccount = accounts.remove(systemName);
         List<AccountSpec> all = new ArrayList<>(accounts.values());
         if (all.isEmpty()) {
             AccountSpec app = AccountSpec.named(AccountSpec.APP);
-            List<AccountSpec.User> merged = new ArrayList<>(global);
+            List<AccountSpec.User> merged = new ArrayList<>(globalUsers);
             merged.addAll(app.users());
             all.add(new AccountSpec(app.name(), merged, true, app.limits()));
-        } else if (!global.isEmpty()) {
+        } else if (!globalUsers.isEmpty()) {
             warnings.add(
-                    top.location("authorization"),
+                    topLevel.location("authorization"),
                     "users outside of accounts are ignored, because they cannot use JetStream");
         }
         if (all.stream().noneMatch(AccountSpec::jetStream)) {
@@ -55,19 +55,20 @@ final class AccountReader {
         return new ServerFile.Accounts(location, all);
     }
 
-    private String systemAccountName(SectionValues top, Map<String, AccountSpec> accounts) {
-        Optional<String> configured = top.string("system_account");
-        boolean known = configured.isEmpty()
-                || accounts.containsKey(configured.get())
-                || configured.get().equals(AccountSpec.SYSTEM);
-        if (!known && top.find("accounts").isPresent()) {
-            throw top.location("system_account").error("unknown account '" + configured.get() + "'");
+    private String systemAccountName(SectionValues topLevel, Map<String, AccountSpec> accounts) {
+        Optional<String> configuredName = topLevel.string("system_account");
+        boolean isDefined = configuredName.isEmpty()
+                || accounts.containsKey(configuredName.get())
+                || configuredName.get().equals(AccountSpec.SYSTEM);
+        if (!isDefined && topLevel.find("accounts").isPresent()) {
+            throw topLevel.location("system_account").error("unknown account '" + configuredName.get() + "'");
         }
-        if (known && configured.isPresent() && !configured.get().equals(AccountSpec.SYSTEM)) {
+        if (isDefined && configuredName.isPresent() && !configuredName.get().equals(AccountSpec.SYSTEM)) {
             warnings.add(
-                    top.location("system_account"), "the system account '" + configured.get() + "' is renamed to $SYS");
+                    topLevel.location("system_account"),
+                    "the system account '" + configuredName.get() + "' is renamed to $SYS");
         }
-        return configured.orElse(AccountSpec.SYSTEM);
+        return configuredName.orElse(AccountSpec.SYSTEM);
     }
 
     private List<AccountSpec> readAccounts(ConfValue value) {
@@ -138,8 +139,8 @@ final class AccountReader {
     // Users
 
     /** Returns the users in the top-level {@code authorization} block, which belong to the global account. */
-    private List<AccountSpec.User> readGlobalUsers(SectionValues top) {
-        Optional<Block> block = top.block("authorization");
+    private List<AccountSpec.User> readGlobalUsers(SectionValues topLevel) {
+        Optional<Block> block = topLevel.block("authorization");
         if (block.isEmpty()) {
             return List.of();
         }

@@ -14,7 +14,7 @@ import wavetank.sim.scenario.topology.Topology;
 public final class ClusterConfReader {
     private final ConfWarnings warnings = new ConfWarnings();
     private final List<ServerFile> files = new ArrayList<>();
-    private final List<ConfLocation> withoutJetStream = new ArrayList<>();
+    private final List<ConfLocation> serversWithoutJetStream = new ArrayList<>();
 
     private ClusterConfReader() {}
 
@@ -47,14 +47,14 @@ public final class ClusterConfReader {
         if (file.hasJetStream()) {
             files.add(file);
         } else {
-            withoutJetStream.add(file.location());
+            serversWithoutJetStream.add(file.location());
             warnings.add(file.location(), "the server is ignored, because JetStream is disabled");
         }
     }
 
     private ClusterDefinition buildDefinition() {
         if (files.isEmpty()) {
-            throw withoutJetStream
+            throw serversWithoutJetStream
                     .get(0)
                     .error("no server has JetStream enabled; add 'jetstream: enabled' or a jetstream { } block");
         }
@@ -70,17 +70,17 @@ public final class ClusterConfReader {
         }
         checkGateways(clusters);
         clusters.values().forEach(this::checkRoutes);
-        boolean clientPorts = hasDistinctPorts(Topology.Ports::clients);
-        boolean monitoringPorts = hasDistinctPorts(Topology.Ports::monitoring);
-        List<Topology.Cluster> created = new ArrayList<>();
-        clusters.forEach((name, members) -> created.add(new Topology.Cluster(
+        boolean keepClientPorts = hasDistinctPorts(Topology.Ports::clients);
+        boolean keepMonitoringPorts = hasDistinctPorts(Topology.Ports::monitoring);
+        List<Topology.Cluster> topologyClusters = new ArrayList<>();
+        clusters.forEach((name, members) -> topologyClusters.add(new Topology.Cluster(
                 name,
                 members.stream()
-                        .map(file -> withPorts(file.server(), clientPorts, monitoringPorts))
+                        .map(file -> withPorts(file.server(), keepClientPorts, keepMonitoringPorts))
                         .toList())));
         List<AccountSpec> accounts = accounts();
         return new ClusterDefinition(
-                new Topology(created), accounts, AccountSpec.defaultUser(accounts), warnings.lines());
+                new Topology(topologyClusters), accounts, AccountSpec.defaultUser(accounts), warnings.lines());
     }
 
     private static String clusterName(ServerFile file) {
@@ -90,11 +90,11 @@ public final class ClusterConfReader {
 
     private void checkRoutes(List<ServerFile> members) {
         for (ServerFile file : members) {
-            int routes = file.routes().count();
-            if (routes > members.size()) {
+            int routeCount = file.routes().count();
+            if (routeCount > members.size()) {
                 warnings.add(
                         file.routes().location(),
-                        routes + " routes, but files for only " + members.size()
+                        routeCount + " routes, but files for only " + members.size()
                                 + " servers; the others are not simulated");
             }
         }
@@ -150,10 +150,11 @@ public final class ClusterConfReader {
                 && ports.stream().distinct().count() == ports.size();
     }
 
-    private static Topology.Server withPorts(Topology.Server server, boolean clients, boolean monitoring) {
+    private static Topology.Server withPorts(
+            Topology.Server server, boolean keepClientPort, boolean keepMonitoringPort) {
         Topology.Ports ports = new Topology.Ports(
-                clients ? server.ports().clients() : OptionalInt.empty(),
-                monitoring ? server.ports().monitoring() : OptionalInt.empty());
+                keepClientPort ? server.ports().clients() : OptionalInt.empty(),
+                keepMonitoringPort ? server.ports().monitoring() : OptionalInt.empty());
         return new Topology.Server(
                 server.name(), server.tags(), server.maxMemory(), server.maxFile(), server.config(), ports);
     }

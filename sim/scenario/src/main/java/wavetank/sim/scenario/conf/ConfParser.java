@@ -34,8 +34,8 @@ final class ConfParser {
     private static final String SYNTHETIC_KEY = "value";
 
     private static final Pattern REST_OF_LINE = Pattern.compile("[^\\r\\n]*");
-    private static final Pattern TO_QUOTE = Pattern.compile("[^']*");
-    private static final Pattern TO_DOUBLE_QUOTE = Pattern.compile("[^\"]*");
+    private static final Pattern UNTIL_SINGLE_QUOTE = Pattern.compile("[^']*");
+    private static final Pattern UNTIL_DOUBLE_QUOTE = Pattern.compile("[^\"]*");
 
     /** Matches a multi-line string from its opening parenthesis up to a closing parenthesis on a line of its own. */
     private static final Pattern HEREDOC = Pattern.compile("\\((?s:.*?\\n|\\n)(?=\\)(\\n|\\z))");
@@ -49,17 +49,21 @@ final class ConfParser {
     private final List<String> includeChain;
 
     /** Environment variables currently being resolved, for cycle detection. */
-    private final List<String> resolving;
+    private final List<String> variablesBeingResolved;
 
     private final Deque<Map<String, Field>> scopes = new ArrayDeque<>();
     private int depth;
 
     private ConfParser(
-            String file, String text, ConfEnvironment environment, List<String> includeChain, List<String> resolving) {
+            String file,
+            String text,
+            ConfEnvironment environment,
+            List<String> includeChain,
+            List<String> variablesBeingResolved) {
         this.scanner = new ConfScanner(file, text);
         this.environment = environment;
         this.includeChain = includeChain;
-        this.resolving = resolving;
+        this.variablesBeingResolved = variablesBeingResolved;
     }
 
     /**
@@ -112,7 +116,7 @@ final class ConfParser {
         skipSpaceAndComments();
         while (!scanner.isAtEnd() && !scanner.consume('}')) {
             if (scanner.consume('{')) {
-                nested(() -> {
+                parseNested(() -> {
                     parseBracedDocument();
                     return "";
                 });
@@ -204,11 +208,11 @@ final class ConfParser {
         if (name.equals("}") && scanner.isAtEnd()) {
             return;
         }
-        boolean separated = ConfScanner.isKeySeparator(scanner.peek());
-        if (separated) {
+        boolean hasKeySeparator = ConfScanner.isKeySeparator(scanner.peek());
+        if (hasKeySeparator) {
             scanner.next();
         }
-        while (separated && inBlock && ConfScanner.isSpace(scanner.peek())) {
+        while (hasKeySeparator && inBlock && ConfScanner.isSpace(scanner.peek())) {
             scanner.next();
         }
         skipBlanks();
@@ -239,7 +243,7 @@ final class ConfParser {
     private String parseRawString() {
         ConfLocation start = scanner.location();
         int quote = scanner.next();
-        String text = scanner.consume(quote == '"' ? TO_DOUBLE_QUOTE : TO_QUOTE);
+        String text = scanner.consume(quote == '"' ? UNTIL_DOUBLE_QUOTE : UNTIL_SINGLE_QUOTE);
         if (!scanner.consume(quote)) {
             throw start.error("unterminated string: expected a closing " + Character.toString(quote));
         }
@@ -264,7 +268,7 @@ final class ConfParser {
 
     private String parseUnquotedPath() {
         StringBuilder path = new StringBuilder();
-        while (!endsUnquoted(scanner.peek()) || scanner.peek() == ',' || scanner.peek() == ']') {
+        while (!endsUnquotedString(scanner.peek()) || scanner.peek() == ',' || scanner.peek() == ']') {
             path.appendCodePoint(scanner.next());
         }
         scanner.consume('\'');
@@ -278,9 +282,9 @@ final class ConfParser {
         ConfLocation location = scanner.location();
         int c = scanner.peek();
         if (c == '[') {
-            return nested(() -> parseList(location));
+            return parseNested(() -> parseList(location));
         } else if (c == '{') {
-            return nested(() -> parseBlock(location));
+            return parseNested(() -> parseBlock(location));
         } else if (c == '\'') {
             return new ConfValue.StringValue(location, parseRawString());
         } else if (c == '"') {
@@ -299,7 +303,7 @@ final class ConfParser {
         T parse();
     }
 
-    private <T> T nested(ParseStep<T> step) {
+    private <T> T parseNested(ParseStep<T> step) {
         if (++depth > MAX_DEPTH) {
             throw scanner.location().error("nested more than " + MAX_DEPTH + " levels deep");
         }
@@ -405,7 +409,7 @@ final class ConfParser {
         }
     }
 
-    private static boolean endsUnquoted(int c) {
+    private static boolean endsUnquotedString(int c) {
         return c == ConfScanner.END
                 || ConfScanner.isLineEnd(c)
                 || ConfScanner.isBlank(c)
@@ -419,7 +423,7 @@ final class ConfParser {
     /** Parses the rest of an unquoted string. A single quote also ends it. */
     private String parseUnquotedString() {
         StringBuilder text = new StringBuilder();
-        while (!endsUnquoted(scanner.peek())) {
+        while (!endsUnquotedString(scanner.peek())) {
             appendChar(text);
         }
         scanner.consume('\'');
@@ -429,16 +433,16 @@ final class ConfParser {
     private ConfValue parseUnquotedValue(ConfLocation location) {
         StringBuilder text = new StringBuilder();
         boolean escaped = false;
-        while (!endsUnquoted(scanner.peek())) {
+        while (!endsUnquotedString(scanner.peek())) {
             escaped |= scanner.peek() == '\\';
             appendChar(text);
         }
-        boolean plain = !scanner.consume('\'') && !escaped;
+        boolean isBareWord = !scanner.consume('\'') && !escaped;
         String word = text.toString();
-        if (plain && word.startsWith("$")) {
+        if (isBareWord && word.startsWith("$")) {
             return resolveVariable(word.substring(1), location);
         }
-        Optional<Boolean> flag = plain ? parseBoolean(word) : Optional.empty();
+        Optional<Boolean> flag = isBareWord ? parseBoolean(word) : Optional.empty();
         return flag.isPresent()
                 ? new ConfValue.BooleanValue(location, flag.get())
                 : new ConfValue.StringValue(location, word);
@@ -470,7 +474,7 @@ final class ConfParser {
                 return field.value().withLocation(location);
             }
         }
-        if (resolving.contains(name)) {
+        if (variablesBeingResolved.contains(name)) {
             throw location.error("variable $" + name + " refers to itself");
         }
         String value = environment
@@ -480,11 +484,12 @@ final class ConfParser {
         if (value.isEmpty()) {
             return new ConfValue.StringValue(location, value);
         }
-        resolving.add(name);
+        variablesBeingResolved.add(name);
         try {
-            Block result = new ConfParser("$" + name, SYNTHETIC_KEY + "=" + value, environment, includeChain, resolving)
+            Block result = new ConfParser(
+                            "$" + name, SYNTHETIC_KEY + "=" + value, environment, includeChain, variablesBeingResolved)
                     .parse();
-            resolving.remove(name);
+            variablesBeingResolved.remove(name);
             return Objects.requireNonNull(result.fields().get(SYNTHETIC_KEY))
                     .value()
                     .withLocation(location);

@@ -27,7 +27,7 @@ final class ConfSchema {
     private static final String PASSWORD_ONLY = "only password authentication is supported";
     private static final String USES_DEFAULT = "the default applies";
 
-    static final ConfSection TOP = new ConfSection("top level")
+    static final ConfSection TOP_LEVEL = new ConfSection("top level")
             .simulated(STRING, "server_name", "system_account|system")
             .simulated(STRINGS, "server_tags")
             .simulated(ADDRESS, "listen", "http")
@@ -101,7 +101,7 @@ final class ConfSchema {
             .notSimulated(STRING, USES_DEFAULT, "write_timeout");
 
     /** An entry of a gateway's list of remote clusters. */
-    static final ConfSection REMOTE = new ConfSection("gateways")
+    static final ConfSection REMOTE_GATEWAY = new ConfSection("gateways")
             .simulated(STRING, "name")
             .simulated(URL, "url")
             .simulated(LIST, "urls")
@@ -165,8 +165,17 @@ final class ConfSchema {
             .notSimulated(STRING, "replication uses the system account", "cluster_traffic");
 
     /** All sections, in documentation order. */
-    static final List<ConfSection> ALL =
-            List.of(TOP, CLUSTER, GATEWAY, REMOTE, JETSTREAM, LIMITS, AUTHORIZATION, USER, ACCOUNT, ACCOUNT_JETSTREAM);
+    static final List<ConfSection> ALL = List.of(
+            TOP_LEVEL,
+            CLUSTER,
+            GATEWAY,
+            REMOTE_GATEWAY,
+            JETSTREAM,
+            LIMITS,
+            AUTHORIZATION,
+            USER,
+            ACCOUNT,
+            ACCOUNT_JETSTREAM);
 
     private ConfSchema() {}
 }

@@ -20,7 +20,7 @@ final class NumericLiteralParser {
     private NumericLiteralParser() {}
 
     /** Parses a value. {@code remainderReader} reads the remaining characters if the value turns out to be a string. */
-    static ConfValue parse(ConfScanner scanner, ConfLocation location, Supplier<String> rest) {
+    static ConfValue parse(ConfScanner scanner, ConfLocation location, Supplier<String> remainderReader) {
         String digits = scanner.consume(DIGITS);
         if (digits.isEmpty()) {
             throw location.error("expected a digit after '-' (quote the value if it is a string)");
@@ -34,15 +34,15 @@ final class NumericLiteralParser {
         }
         String suffix = scanner.consume(SUFFIX);
         if (!suffix.isEmpty()) {
-            boolean number = endsNumber(scanner.peek()) || ConfParser.isDigit(scanner.peek());
-            return number
+            boolean isNumber = endsNumber(scanner.peek()) || ConfParser.isDigit(scanner.peek());
+            return isNumber
                     ? parseInteger(location, digits, suffix)
-                    : new ConfValue.StringValue(location, digits + suffix + rest.get());
+                    : new ConfValue.StringValue(location, digits + suffix + remainderReader.get());
         }
         if (negative || endsNumber(c)) {
             return parseInteger(location, digits, "");
         }
-        return new ConfValue.StringValue(location, digits + Character.toString(scanner.next()) + rest.get());
+        return new ConfValue.StringValue(location, digits + Character.toString(scanner.next()) + remainderReader.get());
     }
 
     /**
@@ -70,11 +70,11 @@ final class NumericLiteralParser {
     }
 
     private static ConfValue parseDate(ConfScanner scanner, ConfLocation location, String year) {
-        String rest = year.length() == 4 ? scanner.consume(DATE) : "";
-        if (rest.isEmpty()) {
+        String afterYear = year.length() == 4 ? scanner.consume(DATE) : "";
+        if (afterYear.isEmpty()) {
             throw location.error("expected a date such as 2026-01-31T12:00:00Z (quote the value if it is a string)");
         }
-        return new ConfValue.DateValue(location, year + rest);
+        return new ConfValue.DateValue(location, year + afterYear);
     }
 
     /** Applies the unit suffix: {@code k} is 1,000; {@code kb}, {@code ki} and {@code kib} are 1,024; and so on. */
@@ -82,12 +82,15 @@ final class NumericLiteralParser {
         String unit = suffix.toLowerCase(Locale.ROOT);
         BigInteger factor = BigInteger.ONE;
         if (!unit.isEmpty()) {
-            String binary = unit.substring(1);
-            if (!binary.isEmpty() && !binary.equals("b") && !binary.equals("i") && !binary.equals("ib")) {
+            String binaryMarker = unit.substring(1);
+            if (!binaryMarker.isEmpty()
+                    && !binaryMarker.equals("b")
+                    && !binaryMarker.equals("i")
+                    && !binaryMarker.equals("ib")) {
                 throw location.error(
                         "invalid number '" + digits + suffix + "': expected a value such as 1GB, 512MB or 10k");
             }
-            factor = BigInteger.valueOf(binary.isEmpty() ? 1_000 : 1_024).pow(UNITS.indexOf(unit.charAt(0)) + 1);
+            factor = BigInteger.valueOf(binaryMarker.isEmpty() ? 1_000 : 1_024).pow(UNITS.indexOf(unit.charAt(0)) + 1);
         }
         BigInteger number = new BigInteger(digits).multiply(factor);
         if (number.bitLength() > 63) {

@@ -39,27 +39,27 @@ final class ServerConfReader {
     }
 
     private ServerFile readServer(Block file) {
-        SectionValues top = ConfSchema.TOP.read(file, warnings);
-        String name = top.string("server_name")
+        SectionValues topLevel = ConfSchema.TOP_LEVEL.read(file, warnings);
+        String name = topLevel.string("server_name")
                 .orElseThrow(() -> file.location().error("missing 'server_name', which a JetStream cluster requires"));
-        SectionValues cluster = readSection(top, "cluster", ConfSchema.CLUSTER);
-        SectionValues gateway = readSection(top, "gateway", ConfSchema.GATEWAY);
-        SectionValues jetStream = readJetStream(top);
+        SectionValues cluster = readSection(topLevel, "cluster", ConfSchema.CLUSTER);
+        SectionValues gateway = readSection(topLevel, "gateway", ConfSchema.GATEWAY);
+        SectionValues jetStream = readJetStream(topLevel);
         Topology.Server server = new Topology.Server(
-                validateName("server", name, top.location("server_name")),
-                top.strings("server_tags"),
+                validateName("server", name, topLevel.location("server_name")),
+                topLevel.strings("server_tags"),
                 readLimit(jetStream, "max_mem", Topology.DEFAULT_MAX_MEMORY),
                 readLimit(jetStream, "max_file", Topology.DEFAULT_MAX_FILE),
-                readConfig(top, jetStream),
-                new Topology.Ports(port(top, "listen", "port"), port(top, "http", "http_port")));
+                readConfig(topLevel, jetStream),
+                new Topology.Ports(port(topLevel, "listen", "port"), port(topLevel, "http", "http_port")));
         return new ServerFile(
-                top.location("server_name"),
+                topLevel.location("server_name"),
                 server,
-                jetStream.bool("enabled").orElse(top.find("jetstream").isPresent()),
-                clusterName(top, cluster, gateway),
+                jetStream.bool("enabled").orElse(topLevel.find("jetstream").isPresent()),
+                clusterName(topLevel, cluster, gateway),
                 readRoutes(cluster),
                 readGateways(gateway),
-                new AccountReader(warnings).read(top));
+                new AccountReader(warnings).read(topLevel));
     }
 
     /** Reads a nested block. A missing block is treated as empty. */
@@ -78,7 +78,7 @@ final class ServerConfReader {
         }
     }
 
-    private Optional<String> clusterName(SectionValues top, SectionValues cluster, SectionValues gateway) {
+    private Optional<String> clusterName(SectionValues topLevel, SectionValues cluster, SectionValues gateway) {
         Optional<String> name = cluster.string("name");
         Optional<String> gatewayName = gateway.string("name");
         if (name.isPresent() && gatewayName.isPresent() && !name.equals(gatewayName)) {
@@ -86,7 +86,7 @@ final class ServerConfReader {
                     .error("the gateway name '" + gatewayName.get() + "' must match the cluster name '" + name.get()
                             + "'");
         }
-        boolean isClustered = top.find("cluster").isPresent();
+        boolean isClustered = topLevel.find("cluster").isPresent();
         if (isClustered && name.isEmpty() && gatewayName.isEmpty()) {
             throw cluster.location().error("the cluster has no 'name', which JetStream requires");
         }
@@ -122,7 +122,7 @@ final class ServerConfReader {
                 gateway.find("gateways").map(v -> ((ListValue) v).values()).orElse(List.of());
         for (ConfValue value : values) {
             ConfType.BLOCK.require("gateways", value);
-            SectionValues remote = ConfSchema.REMOTE.read((Block) value, warnings);
+            SectionValues remote = ConfSchema.REMOTE_GATEWAY.read((Block) value, warnings);
             String name =
                     remote.string("name").orElseThrow(() -> value.location().error("this gateway has no 'name'"));
             if (remote.find("url").isEmpty() && remote.find("urls").isEmpty()) {
@@ -135,9 +135,9 @@ final class ServerConfReader {
         return gateways;
     }
 
-    private static OptionalInt port(SectionValues top, String addressKey, String portKey) {
-        int port = top.find(portKey)
-                .or(() -> top.find(addressKey))
+    private static OptionalInt port(SectionValues topLevel, String addressKey, String portKey) {
+        int port = topLevel.find(portKey)
+                .or(() -> topLevel.find(addressKey))
                 .map(ConfType::port)
                 .orElse(-1);
         return port > 0 && port <= 65_535 ? OptionalInt.of(port) : OptionalInt.empty();
@@ -146,14 +146,14 @@ final class ServerConfReader {
     // JetStream
 
     /** Reads {@code jetstream: enabled} or a {@code jetstream} block, which also enables JetStream. */
-    private SectionValues readJetStream(SectionValues top) {
-        Optional<ConfValue> value = top.find("jetstream");
+    private SectionValues readJetStream(SectionValues topLevel) {
+        Optional<ConfValue> value = topLevel.find("jetstream");
         if (value.isPresent() && !(value.get() instanceof Block)) {
             return new SectionValues(
-                    top.location("jetstream"),
+                    topLevel.location("jetstream"),
                     Map.of("enabled", new BooleanValue(value.get().location(), isEnabled(value.get()))));
         }
-        return readSection(top, "jetstream", ConfSchema.JETSTREAM);
+        return readSection(topLevel, "jetstream", ConfSchema.JETSTREAM);
     }
 
     /** Parses a boolean or one of the words {@code enabled}, {@code enable}, {@code disabled} and {@code disable}. */
@@ -181,13 +181,13 @@ final class ServerConfReader {
         return bytes.orElse(defaultValue);
     }
 
-    private ServerConfig readConfig(SectionValues top, SectionValues jetStream) {
+    private ServerConfig readConfig(SectionValues topLevel, SectionValues jetStream) {
         SectionValues limits = readSection(jetStream, "limits", ConfSchema.LIMITS);
         ServerConfig config = new ServerConfig(
                 jetStream.find("sync_interval").map(ServerConfReader::readSync),
-                toOptionalLong(top.micros("ping_interval").filter(micros -> micros > 0)),
-                toOptionalLong(top.micros("lame_duck_duration")),
-                toOptionalLong(top.micros("lame_duck_grace_period")),
+                toOptionalLong(topLevel.micros("ping_interval").filter(micros -> micros > 0)),
+                toOptionalLong(topLevel.micros("lame_duck_duration")),
+                toOptionalLong(topLevel.micros("lame_duck_grace_period")),
                 limits.integer("max_ha_assets")
                         .map(n -> OptionalInt.of((int) Math.min(Math.max(n, 0), Integer.MAX_VALUE)))
                         .orElse(OptionalInt.empty()),
@@ -198,11 +198,11 @@ final class ServerConfReader {
                 toOptionalLong(jetStream.integer("meta_compact")),
                 toOptionalLong(jetStream.bytes("meta_compact_size")));
         if (config.lameDuckDurationMicros().orElse(MIN_LAME_DUCK_DURATION) < MIN_LAME_DUCK_DURATION) {
-            throw top.location("lame_duck_duration").error("'lame_duck_duration' must be at least 30s");
+            throw topLevel.location("lame_duck_duration").error("'lame_duck_duration' must be at least 30s");
         }
         config.validate().ifPresent(problem -> {
-            boolean grace = top.find("lame_duck_grace_period").isPresent();
-            throw top.location(grace ? "lame_duck_grace_period" : "lame_duck_duration")
+            boolean hasGracePeriod = topLevel.find("lame_duck_grace_period").isPresent();
+            throw topLevel.location(hasGracePeriod ? "lame_duck_grace_period" : "lame_duck_duration")
                     .error(problem);
         });
         return config;

@@ -62,11 +62,11 @@ final class ServerInvocation {
         for (String name : List.of("--name", "-n", "--server_name")) {
             flags.put(name, "server_name");
         }
-        for (String port : List.of("--port", "-p")) {
-            flags.put(port, "port");
+        for (String flag : List.of("--port", "-p")) {
+            flags.put(flag, "port");
         }
-        for (String port : List.of("--http_port", "-m")) {
-            flags.put(port, "http_port");
+        for (String flag : List.of("--http_port", "-m")) {
+            flags.put(flag, "http_port");
         }
         return flags;
     }
@@ -86,16 +86,16 @@ final class ServerInvocation {
      */
     Block read(String base, ConfEnvironment environment) {
         String path = base.isEmpty() || file.startsWith("/") ? file : ConfEnvironment.resolveSibling(base, file);
-        Block top = ConfParser.parseFile(path, withVariables(environment), null);
+        Block topLevel = ConfParser.parseFile(path, withVariables(environment), null);
         ConfLocation location = new ConfLocation(path, SourceLocation.UNKNOWN);
         settings.forEach((key, value) -> {
             boolean isNumber = !key.equals("server_name") && value.matches("\\d{1,5}");
             ConfValue override = isNumber
                     ? new ConfValue.IntegerValue(location, Long.parseLong(value), value)
                     : new ConfValue.StringValue(location, value);
-            top.fields().put(key, new Field(key, location, override));
+            topLevel.fields().put(key, new Field(key, location, override));
         });
-        return top;
+        return topLevel;
     }
 
     private ConfEnvironment withVariables(ConfEnvironment environment) {

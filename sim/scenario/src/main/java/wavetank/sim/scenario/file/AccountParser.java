@@ -21,7 +21,8 @@ final class AccountParser {
             "name", CommonParsers.nameDeclaration(NameKind.ACCOUNT, AccountParser::validateName), "Account name.");
     private static final Key<List<AccountSpec.User>> USERS = Key.optional(
             "users",
-            NodeParsers.list(MapParser.of(f -> new AccountSpec.User(f.get(USER), f.get(PASSWORD)), USER, PASSWORD)),
+            NodeParsers.list(MapParser.of(
+                    fields -> new AccountSpec.User(fields.get(USER), fields.get(PASSWORD)), USER, PASSWORD)),
             "Users of the account. Default: one user whose name and password are the account name in lower case.");
     private static final Key<Boolean> JETSTREAM =
             Key.optional("jetstream", NodeParsers.yesNo(), "Enables JetStream for the account. Default: yes.");
@@ -36,11 +37,11 @@ final class AccountParser {
             "Maximum number of unacknowledged messages per consumer.");
     private static final Key<Long> MAX_MEMORY = Key.optional("max_memory", CommonParsers.SIZE, "Memory storage limit.");
     private static final Key<Long> MAX_FILE = Key.optional("max_file", CommonParsers.SIZE, "File storage limit.");
-    private static final Key<Long> STREAM_MEMORY =
+    private static final Key<Long> MEMORY_MAX_STREAM_BYTES =
             Key.optional("memory_max_stream_bytes", CommonParsers.SIZE, "Maximum size of one memory stream.");
-    private static final Key<Long> STREAM_FILE =
+    private static final Key<Long> DISK_MAX_STREAM_BYTES =
             Key.optional("disk_max_stream_bytes", CommonParsers.SIZE, "Maximum size of one file stream.");
-    private static final Key<Boolean> BYTES_REQUIRED = Key.optional(
+    private static final Key<Boolean> MAX_BYTES_REQUIRED = Key.optional(
             "max_bytes_required", NodeParsers.yesNo(), "Requires every stream to set max_bytes. Default: no.");
     private static final Key<AccountLimits> LIMITS = Key.optional(
             "limits",
@@ -51,9 +52,9 @@ final class AccountParser {
                     MAX_STREAMS,
                     MAX_CONSUMERS,
                     MAX_ACK_PENDING,
-                    STREAM_MEMORY,
-                    STREAM_FILE,
-                    BYTES_REQUIRED),
+                    MEMORY_MAX_STREAM_BYTES,
+                    DISK_MAX_STREAM_BYTES,
+                    MAX_BYTES_REQUIRED),
             "JetStream limits of the account. Default: unlimited.");
 
     static final NodeParser<List<AccountSpec>> ACCOUNTS = NodeParsers.oneOrMore(
@@ -63,40 +64,41 @@ final class AccountParser {
 
     /** Returns an error message if no account has this user. */
     static Optional<String> checkUser(List<AccountSpec> accounts, String user) {
-        List<String> known = accounts.stream()
+        List<String> knownUsers = accounts.stream()
                 .flatMap(account -> account.users().stream())
                 .map(AccountSpec.User::user)
                 .toList();
         return ReferenceChecker.problemIf(
-                !known.contains(user), "unknown user '" + user + "' (known: " + String.join(", ", known) + ")");
+                !knownUsers.contains(user),
+                "unknown user '" + user + "' (known: " + String.join(", ", knownUsers) + ")");
     }
 
     private static String validateName(String text) {
         return text.equals(AccountSpec.SYSTEM) ? text : NameParser.serverName("account", text);
     }
 
-    private static AccountLimits limits(ParsedFields f) {
+    private static AccountLimits limits(ParsedFields fields) {
         return new AccountLimits(
-                f.get(MAX_MEMORY, -1L),
-                f.get(MAX_FILE, -1L),
-                f.get(MAX_STREAMS, -1),
-                f.get(MAX_CONSUMERS, -1),
-                f.get(MAX_ACK_PENDING, -1),
-                f.get(STREAM_MEMORY, -1L),
-                f.get(STREAM_FILE, -1L),
-                f.get(BYTES_REQUIRED, false));
+                fields.get(MAX_MEMORY, -1L),
+                fields.get(MAX_FILE, -1L),
+                fields.get(MAX_STREAMS, -1),
+                fields.get(MAX_CONSUMERS, -1),
+                fields.get(MAX_ACK_PENDING, -1),
+                fields.get(MEMORY_MAX_STREAM_BYTES, -1L),
+                fields.get(DISK_MAX_STREAM_BYTES, -1L),
+                fields.get(MAX_BYTES_REQUIRED, false));
     }
 
-    private static AccountSpec account(ParsedFields f) {
-        AccountSpec defaults = AccountSpec.named(f.get(NAME));
-        if (defaults.name().equals(AccountSpec.SYSTEM) && !f.has(USERS)) {
-            throw f.error(NAME, "$SYS always exists; list it only to add 'users' besides admin");
+    private static AccountSpec account(ParsedFields fields) {
+        AccountSpec defaults = AccountSpec.named(fields.get(NAME));
+        if (defaults.name().equals(AccountSpec.SYSTEM) && !fields.has(USERS)) {
+            throw fields.error(NAME, "$SYS always exists; list it only to add 'users' besides admin");
         }
         return new AccountSpec(
                 defaults.name(),
-                f.get(USERS, defaults.users()),
-                f.get(JETSTREAM, true),
-                f.get(LIMITS, defaults.limits()));
+                fields.get(USERS, defaults.users()),
+                fields.get(JETSTREAM, true),
+                fields.get(LIMITS, defaults.limits()));
     }
 
     /** Returns the accounts with {@code APP} added if it is missing and the system account moved to the end. */

@@ -63,7 +63,7 @@ public final class ActionLineParser {
     /**
      * The map key of an action's positional argument, for actions where it is not {@code target} or {@code servers}.
      */
-    private static final Map<String, String> MAIN_KEYS =
+    private static final Map<String, String> POSITIONAL_KEYS =
             ImmutableMap.of("partition", "groups", "drop", "messages", "add server", "name");
 
     private final InputLine line;
@@ -78,13 +78,14 @@ public final class ActionLineParser {
      * Parses a line.
      *
      * @param source the name to show as the file in error messages
-     * @param number the 1-based line number
+     * @param lineNumber the 1-based line number
      * @param scenario the scenario, with the entries executed so far as its timeline
      * @throws ScenarioException if the line is invalid
      */
-    public static ParsedEntry parse(String source, int number, String text, Scenario scenario, KnownAssets known) {
-        InputLine line = new InputLine(source, number, text);
-        declareNames(line, scenario, known);
+    public static ParsedEntry parse(
+            String source, int lineNumber, String text, Scenario scenario, KnownAssets knownAssets) {
+        InputLine line = new InputLine(source, lineNumber, text);
+        declareNames(line, scenario, knownAssets);
         YamlNode value = new ActionLineParser(line).parseEntry();
         TimelineEntry entry = TimelineParser.ENTRY.parse(value);
         line.context().runDeferredChecks(scenario);
@@ -107,15 +108,15 @@ public final class ActionLineParser {
                 .findFirst();
     }
 
-    private static void declareNames(InputLine line, Scenario scenario, KnownAssets known) {
+    private static void declareNames(InputLine line, Scenario scenario, KnownAssets knownAssets) {
         for (Topology.Cluster cluster : scenario.topology().clusters()) {
             declareIfAbsent(line, NameKind.CLUSTER, cluster.name());
         }
         scenario.topology().servers().forEach(server -> declareIfAbsent(line, NameKind.SERVER, server.name()));
         scenario.accounts().forEach(account -> declareIfAbsent(line, NameKind.ACCOUNT, account.name()));
         scenario.workloads().forEach(workload -> declareIfAbsent(line, NameKind.WORKLOAD, workload.name()));
-        known.streams().forEach(stream -> declareIfAbsent(line, NameKind.STREAM, stream));
-        known.consumers().forEach(consumer -> declareIfAbsent(line, NameKind.CONSUMER, consumer));
+        knownAssets.streams().forEach(stream -> declareIfAbsent(line, NameKind.STREAM, stream));
+        knownAssets.consumers().forEach(consumer -> declareIfAbsent(line, NameKind.CONSUMER, consumer));
         for (TimelineEntry entry : scenario.timeline()) {
             entry.as().ifPresent(line.context().labels()::add);
             if (entry.action().orElse(null) instanceof Action.AddServer added) {
@@ -131,20 +132,21 @@ public final class ActionLineParser {
     }
 
     private YamlNode parseEntry() {
-        int start = indent();
+        int start = contentStart();
         String verb = findVerb(start);
-        int rest = start + verb.length();
+        int verbEnd = start + verb.length();
         if (verb.equals("nats")) {
-            return line.map(ImmutableMap.of("run", line.text(start, end())));
+            return line.map(ImmutableMap.of("run", line.text(start, contentEnd())));
         }
         if (VERBATIM_VERBS.contains(verb)) {
             return line.map(ImmutableMap.of(
-                    verb, verb.equals("api") ? parseRequest(rest) : line.text(skipWhitespace(rest), end())));
+                    verb,
+                    verb.equals("api") ? parseRequest(verbEnd) : line.text(skipWhitespace(verbEnd), contentEnd())));
         }
-        return parseWithOptions(verb, rest);
+        return parseWithOptions(verb, verbEnd);
     }
 
-    private int indent() {
+    private int contentStart() {
         int start = 0;
         while (start < text.length() && Character.isWhitespace(text.charAt(start))) {
             start++;
@@ -152,13 +154,13 @@ public final class ActionLineParser {
         return start;
     }
 
-    private int end() {
+    private int contentEnd() {
         return text.stripTrailing().length();
     }
 
     private int skipWhitespace(int offset) {
         int position = offset;
-        while (position < end() && Character.isWhitespace(text.charAt(position))) {
+        while (position < contentEnd() && Character.isWhitespace(text.charAt(position))) {
             position++;
         }
         return position;
@@ -166,39 +168,39 @@ public final class ActionLineParser {
 
     /** Returns the longest verb that the line starts with. */
     private String findVerb(int start) {
-        String best = "";
-        List<String> all = new ArrayList<>(verbs());
-        all.addAll(List.of("run", "wait"));
-        for (String verb : all) {
+        String longestMatch = "";
+        List<String> allVerbs = new ArrayList<>(verbs());
+        allVerbs.addAll(List.of("run", "wait"));
+        for (String verb : allVerbs) {
             boolean matches = text.startsWith(verb, start)
                     && (text.length() == start + verb.length()
                             || Character.isWhitespace(text.charAt(start + verb.length())));
-            best = matches && verb.length() > best.length() ? verb : best;
+            longestMatch = matches && verb.length() > longestMatch.length() ? verb : longestMatch;
         }
-        if (best.isEmpty()) {
+        if (longestMatch.isEmpty()) {
             String word = text.substring(start).split("\\s", 2)[0];
-            String suggestion = SpellingSuggester.didYouMean(word, all);
+            String suggestion = SpellingSuggester.didYouMean(word, allVerbs);
             throw line.error(
                     start,
                     "unknown action '" + word + "'"
                             + (suggestion.isEmpty() ? " (type 'help' for a list)" : suggestion));
         }
-        return best;
+        return longestMatch;
     }
 
-    private YamlNode parseRequest(int rest) {
-        int from = skipWhitespace(rest);
-        if (from < end() && text.charAt(from) == '{') {
-            return line.value(from, end());
+    private YamlNode parseRequest(int verbEnd) {
+        int from = skipWhitespace(verbEnd);
+        if (from < contentEnd() && text.charAt(from) == '{') {
+            return line.value(from, contentEnd());
         }
-        int space = from;
-        while (space < end() && !Character.isWhitespace(text.charAt(space))) {
-            space++;
+        int subjectEnd = from;
+        while (subjectEnd < contentEnd() && !Character.isWhitespace(text.charAt(subjectEnd))) {
+            subjectEnd++;
         }
         Map<String, YamlNode> request = new LinkedHashMap<>();
-        request.put("subject", line.text(from, space));
-        if (skipWhitespace(space) < end()) {
-            request.put("body", line.text(skipWhitespace(space), end()));
+        request.put("subject", line.text(from, subjectEnd));
+        if (skipWhitespace(subjectEnd) < contentEnd()) {
+            request.put("body", line.text(skipWhitespace(subjectEnd), contentEnd()));
         }
         return line.map(request);
     }
@@ -207,9 +209,9 @@ public final class ActionLineParser {
      * Parses {@code VERB TARGET --key value …}. Entry-level keys go into the entry's map and all others into the
      * action's.
      */
-    private YamlNode parseWithOptions(String verb, int rest) {
+    private YamlNode parseWithOptions(String verb, int verbEnd) {
         Matcher option = OPTION.matcher(text);
-        boolean found = option.find(Math.max(rest - 1, 0));
+        boolean found = option.find(Math.max(verbEnd - 1, 0));
         int end = found ? option.start() : text.length();
         Map<String, YamlNode> entryKeys = new LinkedHashMap<>();
         Map<String, YamlNode> actionKeys = new LinkedHashMap<>();
@@ -232,15 +234,17 @@ public final class ActionLineParser {
         String key = VERB_ALIASES.getOrDefault(verb, verb);
         Map<String, YamlNode> entry = new LinkedHashMap<>();
         if (verb.equals("until")) {
-            parseUntil(skipWhitespace(rest), end, entry);
+            parseUntil(skipWhitespace(verbEnd), end, entry);
         } else {
-            entry.put(key, parseAction(verb, skipWhitespace(rest), Math.max(skipWhitespace(rest), end), actionKeys));
+            entry.put(
+                    key,
+                    parseAction(verb, skipWhitespace(verbEnd), Math.max(skipWhitespace(verbEnd), end), actionKeys));
         }
         actionKeys.keySet().stream()
                 .filter(k -> verb.equals("until"))
                 .findFirst()
                 .ifPresent(k -> {
-                    throw line.error(rest, "unknown option '--" + k + "'");
+                    throw line.error(verbEnd, "unknown option '--" + k + "'");
                 });
         entry.putAll(entryKeys);
         return line.map(entry);
@@ -277,24 +281,24 @@ public final class ActionLineParser {
             return parsePartition(List.of(parseServers(from, to), others), from, to, actionKeys);
         }
         if (!blank) {
-            String mainKey = verb.equals("slow")
+            String positionalKey = verb.equals("slow")
                             && ARROW.matcher(text.substring(from, to)).find()
                     ? "link"
-                    : mainKey(verb);
-            YamlNode target = parseValue(verb, mainKey, from, to);
-            if (actionKeys.isEmpty() && !mainKey.equals("link")) {
+                    : positionalKey(verb);
+            YamlNode target = parseValue(verb, positionalKey, from, to);
+            if (actionKeys.isEmpty() && !positionalKey.equals("link")) {
                 return target;
             }
-            fields.put(mainKey, target);
+            fields.put(positionalKey, target);
         }
         fields.putAll(actionKeys);
         return line.map(fields);
     }
 
-    private static String mainKey(String verb) {
+    private static String positionalKey(String verb) {
         boolean isDiskFault =
                 DiskActionParser.ALL.stream().anyMatch(key -> key.name().equals(verb));
-        return MAIN_KEYS.getOrDefault(verb, isDiskFault ? "servers" : "target");
+        return POSITIONAL_KEYS.getOrDefault(verb, isDiskFault ? "servers" : "target");
     }
 
     private static String describeMissingArgument(String verb) {
@@ -332,9 +336,9 @@ public final class ActionLineParser {
         if (verb.equals("cut gateway") && key.equals("target") || key.equals("messages")) {
             return parseList(start, to);
         }
-        boolean servers =
+        boolean takesServers =
                 List.of("target", "servers", "groups", "from", "to", "via").contains(key) && !verb.equals("heal");
-        return servers ? parseServers(start, to) : line.value(start, to);
+        return takesServers ? parseServers(start, to) : line.value(start, to);
     }
 
     private int nextBar(int from, int to) {

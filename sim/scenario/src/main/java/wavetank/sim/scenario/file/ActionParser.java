@@ -71,7 +71,7 @@ final class ActionParser {
             Key.required("period", CommonParsers.POSITIVE_DURATION, "Length of one cycle, at least 1ms.");
     private static final Key<Action.Strobe> STROBE = Key.optional(
             "strobe",
-            MapParser.of(f -> new Action.Strobe(f.get(AMPLITUDE), f.get(PERIOD)), AMPLITUDE, PERIOD),
+            MapParser.of(fields -> new Action.Strobe(fields.get(AMPLITUDE), fields.get(PERIOD)), AMPLITUDE, PERIOD),
             "Switches an offset on and off periodically.");
     private static final Key<String> ONLY = Key.optional(
             "only",
@@ -92,7 +92,7 @@ final class ActionParser {
         List<Key<? extends Action>> all = new ArrayList<>(NetworkActionParser.ALL);
         all.addAll(PROCESS_ACTIONS);
         all.addAll(DiskActionParser.ALL);
-        all.addAll(OperationParser.ALL);
+        all.addAll(OperatorActionParser.ALL);
         return List.copyOf(all);
     }
 
@@ -101,7 +101,7 @@ final class ActionParser {
                 serverAction(
                         "kill",
                         "Kills the server process (SIGKILL).",
-                        f -> new Action.Kill(f.get(TARGET), crash(f)),
+                        fields -> new Action.Kill(fields.get(TARGET), crashTrigger(fields)),
                         DURING,
                         OCCURRENCE),
                 serverAction(
@@ -112,41 +112,51 @@ final class ActionParser {
                         UNSYNCED,
                         DURING,
                         OCCURRENCE),
-                serverAction("stop", "Shuts the server down cleanly (SIGTERM).", f -> new Action.Stop(f.get(TARGET))),
+                serverAction(
+                        "stop",
+                        "Shuts the server down cleanly (SIGTERM).",
+                        fields -> new Action.Stop(fields.get(TARGET))),
                 serverAction(
                         "start",
                         "Starts servers that are down.",
-                        f -> new Action.Start(f.get(TARGET), f.get(RECOVERY, 0L)),
+                        fields -> new Action.Start(fields.get(TARGET), fields.get(RECOVERY, 0L)),
                         RECOVERY),
                 serverAction(
                         "restart",
                         "Stops the server and starts it again.",
-                        f -> new Action.Restart(f.get(TARGET), f.get(DOWN_FOR, Micros.SECOND), f.get(RECOVERY, 0L)),
+                        fields -> new Action.Restart(
+                                fields.get(TARGET), fields.get(DOWN_FOR, Micros.SECOND), fields.get(RECOVERY, 0L)),
                         DOWN_FOR,
                         RECOVERY),
-                serverAction("pause", "Freezes the server process (SIGSTOP).", f -> new Action.Pause(f.get(TARGET))),
-                serverAction("resume", "Resumes a paused server (SIGCONT).", f -> new Action.Resume(f.get(TARGET))),
+                serverAction(
+                        "pause",
+                        "Freezes the server process (SIGSTOP).",
+                        fields -> new Action.Pause(fields.get(TARGET))),
+                serverAction(
+                        "resume",
+                        "Resumes a paused server (SIGCONT).",
+                        fields -> new Action.Resume(fields.get(TARGET))),
                 serverAction(
                         "lame duck",
                         "Shuts the server down through lame duck mode.",
-                        f -> new Action.LameDuck(f.get(TARGET))),
+                        fields -> new Action.LameDuck(fields.get(TARGET))),
                 serverAction(
                         "wipe",
                         "Deletes the store of a server that is down.",
-                        f -> new Action.Wipe(f.get(TARGET), f.has(ONLY)),
+                        fields -> new Action.Wipe(fields.get(TARGET), fields.has(ONLY)),
                         ONLY),
                 serverAction(
                         "pause applies",
                         "Stores meta group entries without applying them.",
-                        f -> new Action.PauseApplies(f.get(TARGET))),
+                        fields -> new Action.PauseApplies(fields.get(TARGET))),
                 serverAction(
                         "observe",
                         "Prevents the server from campaigning in the meta group.",
-                        f -> new Action.Observe(f.get(TARGET))),
+                        fields -> new Action.Observe(fields.get(TARGET))),
                 serverAction(
                         "upgrade",
                         "Restarts the server with another version.",
-                        f -> new Action.Upgrade(f.get(TARGET), f.get(TO)),
+                        fields -> new Action.Upgrade(fields.get(TARGET), fields.get(TO)),
                         TO),
                 Key.optional(
                         "add server",
@@ -157,38 +167,44 @@ final class ActionParser {
                 serverAction(
                         "overload",
                         "Slows the server's request processing.",
-                        f -> new Action.Overload(f.get(TARGET), f.get(FACTOR, 10.0)),
+                        fields -> new Action.Overload(fields.get(TARGET), fields.get(FACTOR, 10.0)),
                         FACTOR));
     }
 
-    private static Optional<Action.CrashTrigger> crash(ParsedFields f) {
-        if (f.has(OCCURRENCE) && !f.has(DURING)) {
-            throw f.error(OCCURRENCE, "'occurrence' requires 'during'");
+    private static Optional<Action.CrashTrigger> crashTrigger(ParsedFields fields) {
+        if (fields.has(OCCURRENCE) && !fields.has(DURING)) {
+            throw fields.error(OCCURRENCE, "'occurrence' requires 'during'");
         }
-        return f.find(DURING).map(point -> new Action.CrashTrigger(point, f.get(OCCURRENCE, 1)));
+        return fields.find(DURING).map(point -> new Action.CrashTrigger(point, fields.get(OCCURRENCE, 1)));
     }
 
-    private static Action powerOff(ParsedFields f) {
-        f.requireExclusive(WITHIN, DURING, "");
-        return new Action.PowerOff(f.get(TARGET), f.get(WITHIN, 0L), f.get(UNSYNCED, UnsyncedWrites.LOSE), crash(f));
+    private static Action powerOff(ParsedFields fields) {
+        fields.requireExclusive(WITHIN, DURING, "");
+        return new Action.PowerOff(
+                fields.get(TARGET),
+                fields.get(WITHIN, 0L),
+                fields.get(UNSYNCED, UnsyncedWrites.LOSE),
+                crashTrigger(fields));
     }
 
-    private static Action addServer(ParsedFields f) {
-        f.context()
+    private static Action addServer(ParsedFields fields) {
+        fields.context()
                 .defer(
-                        f.node().location(),
-                        s -> ReferenceChecker.problemIf(
-                                !f.has(CLUSTER) && s.topology().clusters().size() > 1,
+                        fields.node().location(),
+                        scenario -> ReferenceChecker.problemIf(
+                                !fields.has(CLUSTER)
+                                        && scenario.topology().clusters().size() > 1,
                                 "'cluster' is required because there are several clusters"));
-        return new Action.AddServer(f.get(NAME), f.find(CLUSTER), f.get(TAGS, List.of()));
+        return new Action.AddServer(fields.get(NAME), fields.find(CLUSTER), fields.get(TAGS, List.of()));
     }
 
-    private static Action clock(ParsedFields f) {
-        if (!f.has(SKEW) && !f.has(DRIFT) && !f.has(JUMP) && !f.has(STROBE)) {
-            throw f.node().error("'clock' requires skew, drift, jump or strobe, such as {target: n2, skew: 3s}");
+    private static Action clock(ParsedFields fields) {
+        if (!fields.has(SKEW) && !fields.has(DRIFT) && !fields.has(JUMP) && !fields.has(STROBE)) {
+            throw fields.node().error("'clock' requires skew, drift, jump or strobe, such as {target: n2, skew: 3s}");
         }
-        OptionalLong skew = TopologyParser.optionalLong(f, SKEW);
-        OptionalLong jump = TopologyParser.optionalLong(f, JUMP);
-        return new Action.Clock(f.get(TARGET), skew, NetworkSpecParser.optionalDouble(f, DRIFT), jump, f.find(STROBE));
+        OptionalLong skew = TopologyParser.optionalLong(fields, SKEW);
+        OptionalLong jump = TopologyParser.optionalLong(fields, JUMP);
+        return new Action.Clock(
+                fields.get(TARGET), skew, NetworkSpecParser.optionalDouble(fields, DRIFT), jump, fields.find(STROBE));
     }
 }

@@ -41,7 +41,7 @@ final class CommonParsers {
     static final NodeParser<Double> FRACTION = NodeParsers.doubleRange(0, 1);
     static final NodeParser<Rate> RATE = NodeParsers.parsed(RateParser::parse, "100/s");
 
-    private static final Pattern SUBJECT = Pattern.compile("(?!\\.)[^\\s]*[^\\s.]");
+    private static final Pattern SUBJECT_SYNTAX = Pattern.compile("(?!\\.)[^\\s]*[^\\s.]");
     static final NodeParser<String> SUBJECT_PATTERN = NodeParsers.parsed(CommonParsers::parseSubject, "orders.>");
     /** A limit, where -1 means unlimited. */
     static final NodeParser<Integer> INT_LIMIT = NodeParsers.intRange(-1, Integer.MAX_VALUE);
@@ -111,7 +111,7 @@ final class CommonParsers {
         int wildcardIndex = text.indexOf('>');
         boolean wildcardIsLast =
                 wildcardIndex < 0 || text.equals(">") || (wildcardIndex == text.length() - 1 && text.endsWith(".>"));
-        if (!SUBJECT.matcher(text).matches() || text.contains("..") || !wildcardIsLast) {
+        if (!SUBJECT_SYNTAX.matcher(text).matches() || text.contains("..") || !wildcardIsLast) {
             throw new SyntaxException(
                     0,
                     "invalid subject '" + text

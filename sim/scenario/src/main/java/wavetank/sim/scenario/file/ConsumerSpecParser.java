@@ -72,27 +72,28 @@ final class ConsumerSpecParser {
 
     private ConsumerSpecParser() {}
 
-    private static ConsumerSpec consumer(ParsedFields f) {
-        boolean ephemeral = f.get(EPHEMERAL, false);
-        Optional<String> name = f.find(NAME);
+    private static ConsumerSpec consumer(ParsedFields fields) {
+        boolean ephemeral = fields.get(EPHEMERAL, false);
+        Optional<String> name = fields.find(NAME);
         if (name.isEmpty()) {
-            throw f.node().error("missing required key 'name'");
+            throw fields.node().error("missing required key 'name'");
         }
-        List<String> filters = f.get(FILTER, List.of());
+        List<String> filters = fields.get(FILTER, List.of());
         ConsumerConfigBuilder builder = ConsumerConfig.builder()
                 .name(name.get())
                 .durableName(ephemeral ? "" : name.get())
-                .ackPolicy(f.get(ACK, AckPolicy.EXPLICIT))
-                .numReplicas(f.get(REPLICAS, 0))
-                .deliverSubject(f.get(PUSH, false) ? "deliver." + name.get() : "")
+                .ackPolicy(fields.get(ACK, AckPolicy.EXPLICIT))
+                .numReplicas(fields.get(REPLICAS, 0))
+                .deliverSubject(fields.get(PUSH, false) ? "deliver." + name.get() : "")
                 .filterSubject(filters.size() == 1 ? filters.get(0) : "")
                 .filterSubjects(filters.size() == 1 ? List.of() : filters)
-                .ackWaitNanos(CommonParsers.toNanos(f.get(ACK_WAIT, 0L)))
-                .backoffNanos(f.get(BACKOFF, List.of()).stream()
+                .ackWaitNanos(CommonParsers.toNanos(fields.get(ACK_WAIT, 0L)))
+                .backoffNanos(fields.get(BACKOFF, List.of()).stream()
                         .map(CommonParsers::toNanos)
                         .toList())
-                .maxDeliver(f.get(MAX_DELIVER, 0))
-                .maxAckPending(f.get(MAX_ACK_PENDING, 0));
-        return new ConsumerSpec(f.node().location(), name.get(), builder.build(), f.find(LEADER), f.find(UNPROCESSED));
+                .maxDeliver(fields.get(MAX_DELIVER, 0))
+                .maxAckPending(fields.get(MAX_ACK_PENDING, 0));
+        return new ConsumerSpec(
+                fields.node().location(), name.get(), builder.build(), fields.find(LEADER), fields.find(UNPROCESSED));
     }
 }

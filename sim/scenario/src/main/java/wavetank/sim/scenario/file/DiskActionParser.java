@@ -53,7 +53,7 @@ final class DiskActionParser {
             diskFault(
                     "tear tail",
                     "Leaves the last record of files partially written.",
-                    f -> new Action.TearTail(servers(f), f.get(FILE)),
+                    fields -> new Action.TearTail(servers(fields), fields.get(FILE)),
                     FILE),
             diskFault(
                     "stale chunks",
@@ -65,23 +65,24 @@ final class DiskActionParser {
             diskFault(
                     "misdirect",
                     "Puts writes at the wrong offset.",
-                    f -> new Action.Misdirect(servers(f), f.get(FILE), f.get(WRITES, 1)),
+                    fields -> new Action.Misdirect(servers(fields), fields.get(FILE), fields.get(WRITES, 1)),
                     FILE,
                     WRITES),
             diskFault(
                     "lose fsync",
                     "Makes fsync succeed without persisting anything.",
-                    f -> new Action.LoseFsync(servers(f), f.get(FILE), f.get(COUNT, 1)),
+                    fields -> new Action.LoseFsync(servers(fields), fields.get(FILE), fields.get(COUNT, 1)),
                     FILE,
                     COUNT),
             diskFault(
                     "fill disk",
                     "Fills the disk. Reverting it restarts the server.",
-                    f -> new Action.FillDisk(servers(f))),
+                    fields -> new Action.FillDisk(servers(fields))),
             diskFault(
                     "io error",
                     "Makes disk operations fail.",
-                    f -> new Action.IoError(servers(f), f.get(FILE), f.get(OPERATION), f.get(COUNT, 1)),
+                    fields -> new Action.IoError(
+                            servers(fields), fields.get(FILE), fields.get(OPERATION), fields.get(COUNT, 1)),
                     FILE,
                     OPERATION,
                     COUNT),
@@ -104,8 +105,8 @@ final class DiskActionParser {
         return Key.optional(keyword, parser.hint("target", "use 'servers'"), description);
     }
 
-    private static ServerSelector servers(ParsedFields f) {
-        return f.get(SERVERS, new ServerSelector.Minority());
+    private static ServerSelector servers(ParsedFields fields) {
+        return fields.get(SERVERS, new ServerSelector.Minority());
     }
 
     private static FilePosition parsePosition(String text) {
@@ -122,22 +123,24 @@ final class DiskActionParser {
         return new FilePosition(FileRegion.RECORD, OptionalLong.of(Long.parseLong(matcher.group(1))));
     }
 
-    private static Action flipBits(ParsedFields f) {
-        FilePosition position = f.get(WHERE, new FilePosition(FileRegion.RANDOM, OptionalLong.empty()));
-        return new Action.FlipBits(servers(f), f.get(FILE), f.get(BITS, 2), position.region(), position.record());
+    private static Action flipBits(ParsedFields fields) {
+        FilePosition position = fields.get(WHERE, new FilePosition(FileRegion.RANDOM, OptionalLong.empty()));
+        return new Action.FlipBits(
+                servers(fields), fields.get(FILE), fields.get(BITS, 2), position.region(), position.record());
     }
 
-    private static Action truncate(ParsedFields f) {
-        f.requireExclusive(BYTES, ZIPF, "");
-        return new Action.Truncate(servers(f), f.get(FILE), TopologyParser.optionalLong(f, BYTES));
+    private static Action truncate(ParsedFields fields) {
+        fields.requireExclusive(BYTES, ZIPF, "");
+        return new Action.Truncate(servers(fields), fields.get(FILE), TopologyParser.optionalLong(fields, BYTES));
     }
 
-    private static Action staleChunks(ParsedFields f) {
-        return new Action.StaleChunks(servers(f), f.get(FILE), f.get(CHUNK, 4096L), f.get(PROBABILITY, 0.5));
+    private static Action staleChunks(ParsedFields fields) {
+        return new Action.StaleChunks(
+                servers(fields), fields.get(FILE), fields.get(CHUNK, 4096L), fields.get(PROBABILITY, 0.5));
     }
 
-    private static Action slowDisk(ParsedFields f) {
-        f.requireExclusive(FACTOR, NetworkSpecParser.LATENCY, "");
-        return new Action.SlowDisk(servers(f), f.get(FACTOR, 100.0), f.find(NetworkSpecParser.LATENCY));
+    private static Action slowDisk(ParsedFields fields) {
+        fields.requireExclusive(FACTOR, NetworkSpecParser.LATENCY, "");
+        return new Action.SlowDisk(servers(fields), fields.get(FACTOR, 100.0), fields.find(NetworkSpecParser.LATENCY));
     }
 }

@@ -54,21 +54,21 @@ public final class FaultWriter {
             return this;
         }
 
-        FlowMap duration(String key, long micros) {
+        FlowMap putDuration(String key, long micros) {
             return put(key, DurationFormat.formatCompact(micros));
         }
 
-        FlowMap duration(String key, OptionalLong micros) {
-            micros.ifPresent(m -> duration(key, m));
+        FlowMap putDuration(String key, OptionalLong micros) {
+            micros.ifPresent(m -> putDuration(key, m));
             return this;
         }
 
-        FlowMap latency(Optional<LatencySpec> latency) {
+        FlowMap putLatency(Optional<LatencySpec> latency) {
             latency.ifPresent(l -> put("latency", '"' + l.text().replace("µ", "u") + '"'));
             return this;
         }
 
-        FlowMap during(Optional<Action.CrashTrigger> crash) {
+        FlowMap putCrashTrigger(Optional<Action.CrashTrigger> crash) {
             crash.ifPresent(c -> put("during", c.point()).put("occurrence", c.occurrence()));
             return this;
         }
@@ -92,87 +92,92 @@ public final class FaultWriter {
     }
 
     private static void registerProcessFaults(Map<Class<?>, BiConsumer<Action, FlowMap>> writers) {
-        register(writers, Action.Kill.class, (a, p) -> p.during(a.during()));
-        register(writers, Action.PowerOff.class, (a, p) -> {
-            p.put("unsynced", a.unsynced()).during(a.during());
-            if (a.during().isEmpty()) {
-                p.duration("within", a.withinMicros());
+        register(writers, Action.Kill.class, (fault, pairs) -> pairs.putCrashTrigger(fault.during()));
+        register(writers, Action.PowerOff.class, (fault, pairs) -> {
+            pairs.put("unsynced", fault.unsynced()).putCrashTrigger(fault.during());
+            if (fault.during().isEmpty()) {
+                pairs.putDuration("within", fault.withinMicros());
             }
         });
-        register(writers, Action.Restart.class, (a, p) -> p.duration("down for", a.downMicros())
-                .duration("recovery", a.recoveryMicros()));
-        register(writers, Action.Wipe.class, (a, p) -> {
-            if (a.metaOnly()) {
-                p.put("only", "meta");
+        register(writers, Action.Restart.class, (fault, pairs) -> pairs.putDuration("down for", fault.downMicros())
+                .putDuration("recovery", fault.recoveryMicros()));
+        register(writers, Action.Wipe.class, (fault, pairs) -> {
+            if (fault.metaOnly()) {
+                pairs.put("only", "meta");
             }
         });
-        register(writers, Action.Upgrade.class, (a, p) -> p.put("to", a.to()));
-        register(writers, Action.Clock.class, (a, p) -> {
-            p.duration("skew", a.skewMicros()).put("drift", a.driftPpm()).duration("jump", a.jumpMicros());
-            a.strobe()
-                    .ifPresent(s -> p.put(
+        register(writers, Action.Upgrade.class, (fault, pairs) -> pairs.put("to", fault.to()));
+        register(writers, Action.Clock.class, (fault, pairs) -> {
+            pairs.putDuration("skew", fault.skewMicros())
+                    .put("drift", fault.driftPpm())
+                    .putDuration("jump", fault.jumpMicros());
+            fault.strobe()
+                    .ifPresent(s -> pairs.put(
                             "strobe",
                             formatMap(new FlowMap()
-                                    .duration("amplitude", s.amplitudeMicros())
-                                    .duration("period", s.periodMicros()))));
+                                    .putDuration("amplitude", s.amplitudeMicros())
+                                    .putDuration("period", s.periodMicros()))));
         });
-        register(writers, Action.Overload.class, (a, p) -> p.put("factor", a.factor()));
+        register(writers, Action.Overload.class, (fault, pairs) -> pairs.put("factor", fault.factor()));
     }
 
     private static void registerNetworkFaults(Map<Class<?>, BiConsumer<Action, FlowMap>> writers) {
-        register(writers, Action.Partition.class, (a, p) -> p.put("groups", formatLayout(a.layout()))
-                .put("direction", a.direction())
-                .put("mode", a.mode()));
-        register(writers, Action.Isolate.class, (a, p) -> {
-            p.put("direction", a.direction()).put("mode", a.mode());
-            if (a.keepClients()) {
-                p.put("clients", "keep");
+        register(writers, Action.Partition.class, (fault, pairs) -> pairs.put("groups", formatLayout(fault.layout()))
+                .put("direction", fault.direction())
+                .put("mode", fault.mode()));
+        register(writers, Action.Isolate.class, (fault, pairs) -> {
+            pairs.put("direction", fault.direction()).put("mode", fault.mode());
+            if (fault.keepClients()) {
+                pairs.put("clients", "keep");
             }
         });
-        register(writers, Action.CutGateway.class, (a, p) -> p.put("target", "[" + a.from() + ", " + a.to() + "]")
-                .put("direction", a.direction()));
-        register(writers, Action.Slow.class, (a, p) -> {
-            p.put(
-                            a.links() instanceof LinkSelector.Single ? "link" : "target",
-                            a.links().text())
-                    .latency(a.latency())
-                    .put("loss", a.loss());
-            a.bandwidth().ifPresent(bytes -> p.put("bandwidth", SizeFormat.formatBandwidth(bytes)));
+        register(writers, Action.CutGateway.class, (fault, pairs) -> pairs.put(
+                        "target", "[" + fault.from() + ", " + fault.to() + "]")
+                .put("direction", fault.direction()));
+        register(writers, Action.Slow.class, (fault, pairs) -> {
+            pairs.put(
+                            fault.links() instanceof LinkSelector.Single ? "link" : "target",
+                            fault.links().text())
+                    .putLatency(fault.latency())
+                    .put("loss", fault.loss());
+            fault.bandwidth().ifPresent(bytes -> pairs.put("bandwidth", SizeFormat.formatBandwidth(bytes)));
         });
-        register(writers, Action.Swizzle.class, (a, p) -> p.duration("over", a.overMicros()));
-        register(writers, Action.Drop.class, (a, p) -> p.put("messages", formatList(a.messages()))
-                .put("from", a.from())
-                .put("to", a.to())
-                .put("probability", a.probability()));
+        register(writers, Action.Swizzle.class, (fault, pairs) -> pairs.putDuration("over", fault.overMicros()));
+        register(writers, Action.Drop.class, (fault, pairs) -> pairs.put("messages", formatList(fault.messages()))
+                .put("from", fault.from())
+                .put("to", fault.to())
+                .put("probability", fault.probability()));
     }
 
     private static void registerDiskFaults(Map<Class<?>, BiConsumer<Action, FlowMap>> writers) {
-        register(writers, Action.FlipBits.class, (a, p) -> p.put("file", a.file())
-                .put("bits", a.bits())
+        register(writers, Action.FlipBits.class, (fault, pairs) -> pairs.put("file", fault.file())
+                .put("bits", fault.bits())
                 .put(
                         "where",
-                        a.region().keyword()
-                                + (a.record().isPresent() ? " " + a.record().getAsLong() : "")));
-        register(writers, Action.Truncate.class, (a, p) -> {
-            p.put("file", a.file());
-            a.bytes().ifPresent(bytes -> p.put("bytes", SizeFormat.format(bytes)));
+                        fault.region().keyword()
+                                + (fault.record().isPresent()
+                                        ? " " + fault.record().getAsLong()
+                                        : "")));
+        register(writers, Action.Truncate.class, (fault, pairs) -> {
+            pairs.put("file", fault.file());
+            fault.bytes().ifPresent(bytes -> pairs.put("bytes", SizeFormat.format(bytes)));
         });
-        register(writers, Action.TearTail.class, (a, p) -> p.put("file", a.file()));
-        register(writers, Action.StaleChunks.class, (a, p) -> p.put("file", a.file())
-                .put("chunk", SizeFormat.format(a.chunkBytes()))
-                .put("probability", a.probability()));
-        register(writers, Action.Misdirect.class, (a, p) -> p.put("file", a.file())
-                .put("writes", a.writes()));
-        register(writers, Action.LoseFsync.class, (a, p) -> p.put("file", a.file())
-                .put("count", a.count()));
-        register(writers, Action.IoError.class, (a, p) -> p.put("file", a.file())
-                .put("op", a.operation())
-                .put("count", a.count()));
-        register(writers, Action.SlowDisk.class, (a, p) -> {
-            if (a.latency().isEmpty()) {
-                p.put("factor", a.factor());
+        register(writers, Action.TearTail.class, (fault, pairs) -> pairs.put("file", fault.file()));
+        register(writers, Action.StaleChunks.class, (fault, pairs) -> pairs.put("file", fault.file())
+                .put("chunk", SizeFormat.format(fault.chunkBytes()))
+                .put("probability", fault.probability()));
+        register(writers, Action.Misdirect.class, (fault, pairs) -> pairs.put("file", fault.file())
+                .put("writes", fault.writes()));
+        register(writers, Action.LoseFsync.class, (fault, pairs) -> pairs.put("file", fault.file())
+                .put("count", fault.count()));
+        register(writers, Action.IoError.class, (fault, pairs) -> pairs.put("file", fault.file())
+                .put("op", fault.operation())
+                .put("count", fault.count()));
+        register(writers, Action.SlowDisk.class, (fault, pairs) -> {
+            if (fault.latency().isEmpty()) {
+                pairs.put("factor", fault.factor());
             }
-            p.latency(a.latency());
+            pairs.putLatency(fault.latency());
         });
     }
 
@@ -201,9 +206,9 @@ public final class FaultWriter {
     public static YamlNode toNode(TimelineEntry fault) {
         Action action = fault.action().orElseThrow();
         FlowMap entry = new FlowMap()
-                .duration("at", ((Trigger.At) fault.trigger()).micros())
+                .putDuration("at", ((Trigger.At) fault.trigger()).micros())
                 .put(action.kind(), formatValue(action))
-                .duration("for", fault.forMicros());
+                .putDuration("for", fault.forMicros());
         return YamlWriter.parse(formatMap(entry));
     }
 

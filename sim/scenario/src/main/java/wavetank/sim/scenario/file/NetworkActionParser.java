@@ -33,7 +33,7 @@ import wavetank.sim.scenario.yaml.YamlNode;
 /** Parser for network fault actions. */
 final class NetworkActionParser {
     private static final Pattern LINK = Pattern.compile("(.+?)\\s*(<->|->)\\s*(.+)");
-    private static final Pattern FAULT = Pattern.compile("F\\d+");
+    private static final Pattern FAULT_ID = Pattern.compile("F\\d+");
 
     private static final NodeParser<PartitionLayout> LAYOUT = NodeParsers.of(
             NetworkActionParser::parseLayout,
@@ -93,7 +93,7 @@ final class NetworkActionParser {
             Key.optional(
                     "partition",
                     withHints(MapParser.of(
-                                    f -> new Action.Partition(f.get(GROUPS), direction(f), mode(f)),
+                                    fields -> new Action.Partition(fields.get(GROUPS), direction(fields), mode(fields)),
                                     GROUPS,
                                     DIRECTION,
                                     MODE)
@@ -103,7 +103,8 @@ final class NetworkActionParser {
             ActionKeys.serverAction(
                     "isolate",
                     "Disconnects servers from other servers and clients.",
-                    f -> new Action.Isolate(f.get(ActionKeys.TARGET), direction(f), mode(f), f.get(CLIENTS, false)),
+                    fields -> new Action.Isolate(
+                            fields.get(ActionKeys.TARGET), direction(fields), mode(fields), fields.get(CLIENTS, false)),
                     DIRECTION,
                     MODE,
                     CLIENTS),
@@ -126,11 +127,11 @@ final class NetworkActionParser {
             ActionKeys.serverAction(
                     "clog",
                     "Stalls all links of the servers, for 5s by default.",
-                    f -> new Action.Clog(f.get(ActionKeys.TARGET))),
+                    fields -> new Action.Clog(fields.get(ActionKeys.TARGET))),
             ActionKeys.serverAction(
                     "swizzle",
                     "Stalls and then releases servers in random order.",
-                    f -> new Action.Swizzle(f.get(ActionKeys.TARGET), f.get(OVER, 5 * Micros.SECOND)),
+                    fields -> new Action.Swizzle(fields.get(ActionKeys.TARGET), fields.get(OVER, 5 * Micros.SECOND)),
                     OVER),
             Key.optional(
                     "drop",
@@ -139,7 +140,7 @@ final class NetworkActionParser {
                     "Drops messages of the given types."),
             Key.optional(
                     "heal",
-                    withHints(MapParser.<Action>of(f -> new Action.Heal(f.get(HEAL_TARGET)), HEAL_TARGET)
+                    withHints(MapParser.<Action>of(fields -> new Action.Heal(fields.get(HEAL_TARGET)), HEAL_TARGET)
                             .withShorthand(HEAL_TARGET)),
                     "Reverts network faults."));
 
@@ -149,12 +150,12 @@ final class NetworkActionParser {
         return ActionKeys.withHints(parser);
     }
 
-    private static Direction direction(ParsedFields f) {
-        return f.get(DIRECTION, Direction.BOTH);
+    private static Direction direction(ParsedFields fields) {
+        return fields.get(DIRECTION, Direction.BOTH);
     }
 
-    private static PartitionMode mode(ParsedFields f) {
-        return f.get(MODE, PartitionMode.BLACKHOLE);
+    private static PartitionMode mode(ParsedFields fields) {
+        return fields.get(MODE, PartitionMode.BLACKHOLE);
     }
 
     private static PartitionLayout parseLayout(YamlNode value) {
@@ -167,12 +168,12 @@ final class NetworkActionParser {
             }
         }
         if (value.isScalar()) {
-            suggestShape(value);
+            rejectMisspelledShape(value);
         }
         return new PartitionLayout.Separated(CommonParsers.SELECTOR.parse(value));
     }
 
-    private static void suggestShape(YamlNode value) {
+    private static void rejectMisspelledShape(YamlNode value) {
         String text = value.text();
         String suggestion = SpellingSuggester.didYouMean(
                 text,
@@ -195,7 +196,7 @@ final class NetworkActionParser {
         }
         Set<String> seen = new LinkedHashSet<>();
         for (ServerSelector group : groups) {
-            for (String server : names(group)) {
+            for (String server : serverNames(group)) {
                 if (!seen.add(server)) {
                     throw value.error("server '" + server + "' is in two groups");
                 }
@@ -204,22 +205,24 @@ final class NetworkActionParser {
         return new PartitionLayout.Groups(groups);
     }
 
-    private static List<String> names(ServerSelector group) {
+    private static List<String> serverNames(ServerSelector group) {
         if (group instanceof ServerSelector.Server server) {
             return List.of(server.name());
         }
         if (group instanceof ServerSelector.Union union) {
-            return union.members().stream().flatMap(m -> names(m).stream()).toList();
+            return union.members().stream()
+                    .flatMap(m -> serverNames(m).stream())
+                    .toList();
         }
         return List.of();
     }
 
-    private static Action cutGateway(ParsedFields f) {
-        List<String> clusters = f.get(CLUSTERS);
+    private static Action cutGateway(ParsedFields fields) {
+        List<String> clusters = fields.get(CLUSTERS);
         if (clusters.size() != 2 || clusters.get(0).equals(clusters.get(1))) {
-            throw f.error(CLUSTERS, "expected two different clusters, such as [c1, c2]");
+            throw fields.error(CLUSTERS, "expected two different clusters, such as [c1, c2]");
         }
-        return new Action.CutGateway(clusters.get(0), clusters.get(1), direction(f));
+        return new Action.CutGateway(clusters.get(0), clusters.get(1), direction(fields));
     }
 
     private static LinkSelector.Single parseLink(YamlNode value) {
@@ -244,39 +247,40 @@ final class NetworkActionParser {
         }
     }
 
-    private static Action slow(ParsedFields f) {
-        f.requireExclusive(SLOW_TARGET, SLOW_LINK, "");
-        if (!f.has(SLOW_TARGET) && !f.has(SLOW_LINK)) {
-            throw f.node().error("'slow' requires 'target' or 'link', such as {link: n1 -> n3, latency: 200ms}");
+    private static Action slow(ParsedFields fields) {
+        fields.requireExclusive(SLOW_TARGET, SLOW_LINK, "");
+        if (!fields.has(SLOW_TARGET) && !fields.has(SLOW_LINK)) {
+            throw fields.node().error("'slow' requires 'target' or 'link', such as {link: n1 -> n3, latency: 200ms}");
         }
-        if (!f.has(NetworkSpecParser.LATENCY)
-                && !f.has(NetworkSpecParser.BANDWIDTH)
-                && !f.has(NetworkSpecParser.LOSS)) {
-            throw f.node().error("'slow' requires latency, bandwidth or loss, such as {target: n1, latency: 200ms}");
+        if (!fields.has(NetworkSpecParser.LATENCY)
+                && !fields.has(NetworkSpecParser.BANDWIDTH)
+                && !fields.has(NetworkSpecParser.LOSS)) {
+            throw fields.node()
+                    .error("'slow' requires latency, bandwidth or loss, such as {target: n1, latency: 200ms}");
         }
-        LinkSelector links = f.find(SLOW_TARGET)
+        LinkSelector links = fields.find(SLOW_TARGET)
                 .<LinkSelector>map(LinkSelector.OfServers::new)
-                .orElseGet(() -> f.get(SLOW_LINK));
+                .orElseGet(() -> fields.get(SLOW_LINK));
         return new Action.Slow(
                 links,
-                f.find(NetworkSpecParser.LATENCY),
-                TopologyParser.optionalLong(f, NetworkSpecParser.BANDWIDTH),
-                NetworkSpecParser.optionalDouble(f, NetworkSpecParser.LOSS));
+                fields.find(NetworkSpecParser.LATENCY),
+                TopologyParser.optionalLong(fields, NetworkSpecParser.BANDWIDTH),
+                NetworkSpecParser.optionalDouble(fields, NetworkSpecParser.LOSS));
     }
 
-    private static Action drop(ParsedFields f) {
-        Set<MessageKind> requested = new LinkedHashSet<>(f.get(MESSAGES));
+    private static Action drop(ParsedFields fields) {
+        Set<MessageKind> requested = new LinkedHashSet<>(fields.get(MESSAGES));
         List<MessageKind> kinds = new ArrayList<>(Arrays.asList(MessageKind.values()));
         kinds.retainAll(requested);
         ServerSelector all = new ServerSelector.All();
-        return new Action.Drop(kinds, f.get(FROM, all), f.get(TO, all), f.get(PROBABILITY, 1.0));
+        return new Action.Drop(kinds, fields.get(FROM, all), fields.get(TO, all), fields.get(PROBABILITY, 1.0));
     }
 
     private static HealTarget parseHealTarget(YamlNode value) {
         if (value.isScalar() && value.text().equals("all")) {
             return new HealTarget.All();
         }
-        if (value.isScalar() && FAULT.matcher(value.text()).matches()) {
+        if (value.isScalar() && FAULT_ID.matcher(value.text()).matches()) {
             ReferenceChecker.forNode(value).checkFault(value.text());
             return new HealTarget.Fault(value.text());
         }

@@ -71,46 +71,47 @@ final class NetworkSpecParser {
                     + " replicas. Default: unrestricted.");
     static final NodeParser<DiskSpec> DISK = MapParser.of(NetworkSpecParser::disk, WRITE, FSYNC, READ, BUDGET);
 
-    private static final String NEEDS_DATAGRAM = " requires 'transport: datagram'";
-    private static final String NEVER_DATAGRAM = " applies only to links between servers; clients always use tcp";
+    private static final String NEEDS_DATAGRAM_SUFFIX = " requires 'transport: datagram'";
+    private static final String SERVER_LINKS_ONLY_SUFFIX =
+            " applies only to links between servers; clients always use tcp";
 
     private NetworkSpecParser() {}
 
-    private static LinkRule rule(ParsedFields f) {
+    private static LinkRule rule(ParsedFields fields) {
         return new LinkRule(
-                f.find(LATENCY),
-                optionalDouble(f, LOSS),
-                optionalDouble(f, DUPLICATE),
-                optionalDouble(f, REORDER),
-                TopologyParser.optionalLong(f, BANDWIDTH),
-                TopologyParser.optionalLong(f, CAPACITY));
+                fields.find(LATENCY),
+                optionalDouble(fields, LOSS),
+                optionalDouble(fields, DUPLICATE),
+                optionalDouble(fields, REORDER),
+                TopologyParser.optionalLong(fields, BANDWIDTH),
+                TopologyParser.optionalLong(fields, CAPACITY));
     }
 
-    static OptionalDouble optionalDouble(ParsedFields f, Key<Double> key) {
-        Optional<Double> value = f.find(key);
+    static OptionalDouble optionalDouble(ParsedFields fields, Key<Double> key) {
+        Optional<Double> value = fields.find(key);
         return value.isPresent() ? OptionalDouble.of(value.get()) : OptionalDouble.empty();
     }
 
-    private static NetworkSpec network(ParsedFields f) {
-        Transport transport = f.get(TRANSPORT, Transport.TCP);
+    private static NetworkSpec network(ParsedFields fields) {
+        Transport transport = fields.get(TRANSPORT, Transport.TCP);
         for (Key<LinkRule> kind : List.of(ROUTE, GATEWAY)) {
-            f.find(kind).ifPresent(rule -> checkTransport(kind.name(), transport, rule, f.nodeOf(kind)));
+            fields.find(kind).ifPresent(rule -> checkTransport(kind.name(), transport, rule, fields.nodeOf(kind)));
         }
-        f.find(CLIENT).ifPresent(rule -> {
-            rejectOnTcp("clients", DUPLICATE, rule.duplicate(), f.nodeOf(CLIENT), NEVER_DATAGRAM);
-            rejectOnTcp("clients", REORDER, rule.reorder(), f.nodeOf(CLIENT), NEVER_DATAGRAM);
+        fields.find(CLIENT).ifPresent(rule -> {
+            rejectOnTcp("clients", DUPLICATE, rule.duplicate(), fields.nodeOf(CLIENT), SERVER_LINKS_ONLY_SUFFIX);
+            rejectOnTcp("clients", REORDER, rule.reorder(), fields.nodeOf(CLIENT), SERVER_LINKS_ONLY_SUFFIX);
         });
         List<PairRule> pairs = new ArrayList<>();
-        for (ParsedFields.PatternField field : f.patternFields()) {
+        for (ParsedFields.PatternField field : fields.patternFields()) {
             LinkRule rule = (LinkRule) field.value();
             checkTransport(field.key().keyText().replaceAll("\\s+", ""), transport, rule, field.node());
             pairs.addAll(pairs(field.key(), rule));
         }
         return new NetworkSpec(
                 transport,
-                f.get(ROUTE, LinkRule.EMPTY).withDefaults(NetworkSpec.DEFAULT_ROUTE),
-                f.get(GATEWAY, LinkRule.EMPTY).withDefaults(NetworkSpec.DEFAULT_GATEWAY),
-                f.get(CLIENT, LinkRule.EMPTY).withDefaults(NetworkSpec.DEFAULT_CLIENT),
+                fields.get(ROUTE, LinkRule.EMPTY).withDefaults(NetworkSpec.DEFAULT_ROUTE),
+                fields.get(GATEWAY, LinkRule.EMPTY).withDefaults(NetworkSpec.DEFAULT_GATEWAY),
+                fields.get(CLIENT, LinkRule.EMPTY).withDefaults(NetworkSpec.DEFAULT_CLIENT),
                 pairs);
     }
 
@@ -129,8 +130,8 @@ final class NetworkSpecParser {
 
     private static void checkTransport(String link, Transport transport, LinkRule rule, YamlNode value) {
         if (transport == Transport.TCP) {
-            rejectOnTcp("link " + link, DUPLICATE, rule.duplicate(), value, NEEDS_DATAGRAM);
-            rejectOnTcp("link " + link, REORDER, rule.reorder(), value, NEEDS_DATAGRAM);
+            rejectOnTcp("link " + link, DUPLICATE, rule.duplicate(), value, NEEDS_DATAGRAM_SUFFIX);
+            rejectOnTcp("link " + link, REORDER, rule.reorder(), value, NEEDS_DATAGRAM_SUFFIX);
         }
     }
 
@@ -145,12 +146,12 @@ final class NetworkSpecParser {
         }
     }
 
-    private static DiskSpec disk(ParsedFields f) {
+    private static DiskSpec disk(ParsedFields fields) {
         DiskSpec defaults = DiskSpec.DEFAULT;
         return new DiskSpec(
-                f.get(WRITE, defaults.write()),
-                f.get(FSYNC, defaults.fsync()),
-                f.get(READ, defaults.read()),
-                f.get(BUDGET, defaults.budget()));
+                fields.get(WRITE, defaults.write()),
+                fields.get(FSYNC, defaults.fsync()),
+                fields.get(READ, defaults.read()),
+                fields.get(BUDGET, defaults.budget()));
     }
 }

@@ -152,11 +152,12 @@ final class ReferenceChecker {
 
     private void checkServer(String name) {
         context.defer(
-                locator.apply(name), s -> problemIf(!context.isDeclared(NameKind.SERVER, name), unknownServer(name)));
+                locator.apply(name),
+                s -> problemIf(!context.isDeclared(NameKind.SERVER, name), unknownServerMessage(name)));
     }
 
-    private String unknownServer(String name) {
-        String unknown = context.unknownNameMessage(NameKind.SERVER, name);
+    private String unknownServerMessage(String name) {
+        String defaultMessage = context.unknownNameMessage(NameKind.SERVER, name);
         Optional<String> suggestion = Optional.of("$" + name)
                 .filter(label -> context.labels().contains(name))
                 .or(() -> Optional.of("cluster " + name).filter(c -> context.isDeclared(NameKind.CLUSTER, name)))
@@ -164,7 +165,7 @@ final class ReferenceChecker {
                 .or(() -> SpellingSuggester.nearest(name, SelectorParser.keywords()));
         return suggestion
                 .map(candidate -> "unknown server '" + name + "' (did you mean '" + candidate + "'?)")
-                .orElse(unknown);
+                .orElse(defaultMessage);
     }
 
     private void checkReference(NameKind kind, String name) {
@@ -179,11 +180,11 @@ final class ReferenceChecker {
         context.defer(
                 locator.apply(displayName),
                 s -> problemIf(
-                        !context.isDeclared(kind, name) && !isNamedInCommand(s, displayName),
+                        !context.isDeclared(kind, name) && !mayBeCreatedByCommand(s, displayName),
                         context.unknownNameMessage(kind, name)));
     }
 
-    private static boolean isNamedInCommand(Scenario scenario, String name) {
+    private static boolean mayBeCreatedByCommand(Scenario scenario, String name) {
         return commandTexts(scenario).stream().anyMatch(text -> text.contains(name) || text.contains(RESTORE));
     }
 
@@ -210,7 +211,7 @@ final class ReferenceChecker {
                 locator.apply(tag),
                 s -> problemIf(
                         s.topology().servers().stream().noneMatch(server -> hasTag(server.tags(), tag))
-                                && !addsTag(s, tag),
+                                && !addsServerWithTag(s, tag),
                         "no server has the tag '" + tag + "'"));
     }
 
@@ -219,7 +220,7 @@ final class ReferenceChecker {
         return tags.stream().anyMatch(tag::equalsIgnoreCase);
     }
 
-    private static boolean addsTag(Scenario scenario, String tag) {
+    private static boolean addsServerWithTag(Scenario scenario, String tag) {
         return scenario.timeline().stream()
                 .anyMatch(entry ->
                         entry.action().orElse(null) instanceof Action.AddServer add && hasTag(add.tags(), tag));
@@ -233,8 +234,10 @@ final class ReferenceChecker {
                 return Optional.of("unknown label '$" + name + "'"
                         + (suggestion.isEmpty() ? " (declare it in an entry with 'as: " + name + "')" : suggestion));
             }
-            boolean known = isPrecededBy(s, location, entry -> entry.as().equals(Optional.of(name)));
-            return problemIf(!known, "'$" + name + "' is used before an entry declares it with 'as: " + name + "'");
+            boolean isDeclaredEarlier =
+                    isPrecededBy(s, location, entry -> entry.as().equals(Optional.of(name)));
+            return problemIf(
+                    !isDeclaredEarlier, "'$" + name + "' is used before an entry declares it with 'as: " + name + "'");
         });
     }
 
@@ -268,20 +271,20 @@ final class ReferenceChecker {
 
     void checkFault(String id) {
         context.defer(locator.apply(id), s -> {
-            long faults = s.timeline().stream()
+            long faultCount = s.timeline().stream()
                     .filter(entry -> entry.action().orElse(null) instanceof Action.Fault)
                     .count();
-            boolean isUnbounded = s.nemesis().isPresent()
+            boolean hasUncountedFaults = s.nemesis().isPresent()
                     || !s.faults().isEmpty()
                     || s.timeline().stream().anyMatch(entry -> entry.trigger() instanceof Trigger.Every);
-            boolean known = isUnbounded || (id.length() <= 9 && isWithinCount(id, faults));
-            return problemIf(!known, "unknown fault " + id + " (faults in the timeline: " + faults + ")");
+            boolean mayExist = hasUncountedFaults || (id.length() <= 9 && isWithinCount(id, faultCount));
+            return problemIf(!mayExist, "unknown fault " + id + " (faults in the timeline: " + faultCount + ")");
         });
     }
 
-    private static boolean isWithinCount(String id, long faults) {
+    private static boolean isWithinCount(String id, long faultCount) {
         long number = Long.parseLong(id.substring(1));
-        return number >= 1 && number <= faults;
+        return number >= 1 && number <= faultCount;
     }
 
     static Optional<String> problemIf(boolean invalid, String problem) {

@@ -55,12 +55,12 @@ public final class ScenarioReader {
      */
     private static void prescan(YamlNode root) {
         ParseContext context = root.context();
-        context.setFirstAccount(AccountSpec.APP);
+        context.setDefaultAccount(AccountSpec.APP);
         root.find(ScenarioSchema.ACCOUNTS.name())
-                .ifPresent(accounts -> context.setFirstAccount(firstAccountName(accounts)));
+                .ifPresent(accounts -> context.setDefaultAccount(firstAccountName(accounts)));
         context.clusterDefinition()
                 .ifPresent(definition ->
-                        context.setFirstAccount(definition.accounts().get(0).name()));
+                        context.setDefaultAccount(definition.accounts().get(0).name()));
         root.find(ScenarioSchema.TIMELINE.name()).filter(YamlNode::isList).ifPresent(timeline -> timeline.list()
                 .forEach(ScenarioReader::registerEntry));
     }

@@ -155,104 +155,106 @@ final class ScenarioSchema {
 
     private ScenarioSchema() {}
 
-    private static Scenario scenario(ParsedFields f) {
-        Topology topology = f.context()
+    private static Scenario scenario(ParsedFields fields) {
+        Topology topology = fields.context()
                 .clusterDefinition()
-                .map(definition -> externalTopology(f, definition))
-                .orElseGet(() -> topology(f));
+                .map(definition -> topologyFromConfFiles(fields, definition))
+                .orElseGet(() -> topology(fields));
         TopologySpecParser.checkSize(topology).ifPresent(problem -> {
-            throw f.error(f.has(CLUSTERS) ? CLUSTERS : SERVERS, problem);
+            throw fields.error(fields.has(CLUSTERS) ? CLUSTERS : SERVERS, problem);
         });
-        ScenarioBuilder builder =
-                Scenario.builder(f.get(TITLE), topology).file(f.context().file());
-        builder.description(f.get(ABOUT, builder.description()));
-        builder.profile(f.get(SERVER, builder.profile()));
-        builder.timing(f.get(TIMING, builder.timing()));
-        builder.seeds(f.get(SEED, builder.seeds()));
-        builder.epoch(f.get(EPOCH, builder.epoch()));
-        builder.zone(f.get(ZONE, builder.zone()));
-        builder.metaLeader(f.find(META_LEADER));
-        builder.accounts(accounts(f));
-        builder.user(user(f, builder.accounts()));
-        builder.warnings(
-                f.context().clusterDefinition().map(ClusterDefinition::warnings).orElse(List.of()));
-        builder.config(f.get(CONFIG, builder.config()));
-        builder.network(f.get(NETWORK, builder.network()));
-        builder.disk(f.get(DISK, builder.disk()));
-        builder.streams(f.get(STREAMS, builder.streams()));
-        builder.workloads(f.get(WORKLOAD, builder.workloads()));
-        builder.timeline(f.get(TIMELINE, builder.timeline()));
-        builder.faults(f.get(FAULTS, builder.faults()));
-        builder.nemesis(f.find(NEMESIS));
-        builder.runForMicros(TopologyParser.optionalLong(f, RUN_FOR));
-        builder.settle(f.get(SETTLE, builder.settle()));
-        builder.checks(f.get(CHECKS, builder.checks()));
-        builder.allow(f.get(ALLOW, builder.allow()));
-        builder.expect(f.get(EXPECT, builder.expect()));
-        builder.show(f.get(SHOW, builder.show()));
+        ScenarioBuilder builder = Scenario.builder(fields.get(TITLE), topology)
+                .file(fields.context().file());
+        builder.description(fields.get(ABOUT, builder.description()));
+        builder.profile(fields.get(SERVER, builder.profile()));
+        builder.timing(fields.get(TIMING, builder.timing()));
+        builder.seeds(fields.get(SEED, builder.seeds()));
+        builder.epoch(fields.get(EPOCH, builder.epoch()));
+        builder.zone(fields.get(ZONE, builder.zone()));
+        builder.metaLeader(fields.find(META_LEADER));
+        builder.accounts(accounts(fields));
+        builder.user(user(fields, builder.accounts()));
+        builder.warnings(fields.context()
+                .clusterDefinition()
+                .map(ClusterDefinition::warnings)
+                .orElse(List.of()));
+        builder.config(fields.get(CONFIG, builder.config()));
+        builder.network(fields.get(NETWORK, builder.network()));
+        builder.disk(fields.get(DISK, builder.disk()));
+        builder.streams(fields.get(STREAMS, builder.streams()));
+        builder.workloads(fields.get(WORKLOAD, builder.workloads()));
+        builder.timeline(fields.get(TIMELINE, builder.timeline()));
+        builder.faults(fields.get(FAULTS, builder.faults()));
+        builder.nemesis(fields.find(NEMESIS));
+        builder.runForMicros(TopologyParser.optionalLong(fields, RUN_FOR));
+        builder.settle(fields.get(SETTLE, builder.settle()));
+        builder.checks(fields.get(CHECKS, builder.checks()));
+        builder.allow(fields.get(ALLOW, builder.allow()));
+        builder.expect(fields.get(EXPECT, builder.expect()));
+        builder.show(fields.get(SHOW, builder.show()));
         return builder.build();
     }
 
-    private static Topology topology(ParsedFields f) {
-        f.requireExclusive(SERVERS, CLUSTERS, " (list the servers inside each cluster)");
-        f.requireExclusive(CLUSTER, CLUSTERS, "");
-        if (f.has(CLUSTERS)) {
-            if (f.get(CLUSTERS).isEmpty()) {
-                throw f.error(CLUSTERS, "at least one cluster is required");
+    private static Topology topology(ParsedFields fields) {
+        fields.requireExclusive(SERVERS, CLUSTERS, " (list the servers inside each cluster)");
+        fields.requireExclusive(CLUSTER, CLUSTERS, "");
+        if (fields.has(CLUSTERS)) {
+            if (fields.get(CLUSTERS).isEmpty()) {
+                throw fields.error(CLUSTERS, "at least one cluster is required");
             }
-            return new Topology(f.get(CLUSTERS));
+            return new Topology(fields.get(CLUSTERS));
         }
-        if (!f.has(SERVERS)) {
-            throw f.node().error("missing required key 'servers' or 'clusters'");
+        if (!fields.has(SERVERS)) {
+            throw fields.node().error("missing required key 'servers' or 'clusters'");
         }
-        String cluster = f.get(CLUSTER, "C1");
-        f.context().declare(NameKind.CLUSTER, cluster, f.location(CLUSTER));
-        return TopologyParser.singleCluster(cluster, f.get(SERVERS));
+        String cluster = fields.get(CLUSTER, "C1");
+        fields.context().declare(NameKind.CLUSTER, cluster, fields.location(CLUSTER));
+        return TopologyParser.singleCluster(cluster, fields.get(SERVERS));
     }
 
     /** Returns the topology from configuration files. The scenario's {@code config} overrides their options. */
-    private static Topology externalTopology(ParsedFields f, ClusterDefinition definition) {
-        ParseContext context = f.context();
-        boolean isFromFiles = f.has(SERVERS) && f.nodeOf(SERVERS).isMap();
+    private static Topology topologyFromConfFiles(ParsedFields fields, ClusterDefinition definition) {
+        ParseContext context = fields.context();
+        boolean isFromFiles = fields.has(SERVERS) && fields.nodeOf(SERVERS).isMap();
         for (Key<?> key : List.of(SERVERS, CLUSTER, CLUSTERS, ACCOUNTS)) {
             if (isFromFiles && !key.equals(SERVERS)) {
-                f.requireExclusive(SERVERS, key, " (the configuration files define it)");
+                fields.requireExclusive(SERVERS, key, " (the configuration files define it)");
             }
-            if (f.has(key)) {
+            if (fields.has(key)) {
                 context.undeclareWithin(new ParseContext.Span(
-                        f.nodeOf(key).location(), f.nodeOf(key).endLocation()));
+                        fields.nodeOf(key).location(), fields.nodeOf(key).endLocation()));
             }
         }
         for (Topology.Cluster cluster : definition.topology().clusters()) {
-            context.declare(NameKind.CLUSTER, cluster.name(), f.location(SERVERS));
-            cluster.servers().forEach(s -> context.declare(NameKind.SERVER, s.name(), f.location(SERVERS)));
+            context.declare(NameKind.CLUSTER, cluster.name(), fields.location(SERVERS));
+            cluster.servers().forEach(s -> context.declare(NameKind.SERVER, s.name(), fields.location(SERVERS)));
         }
-        definition.accounts().forEach(a -> context.declare(NameKind.ACCOUNT, a.name(), f.location(SERVERS)));
-        return definition.topology().withOverrides(f.get(CONFIG, ServerConfig.NONE));
+        definition.accounts().forEach(a -> context.declare(NameKind.ACCOUNT, a.name(), fields.location(SERVERS)));
+        return definition.topology().withOverrides(fields.get(CONFIG, ServerConfig.NONE));
     }
 
-    private static String user(ParsedFields f, List<AccountSpec> accounts) {
-        String defaultUser = f.context()
+    private static String user(ParsedFields fields, List<AccountSpec> accounts) {
+        String defaultUser = fields.context()
                 .clusterDefinition()
                 .map(ClusterDefinition::user)
                 .orElseGet(() -> AccountSpec.defaultUser(accounts));
-        String user = f.get(USER, defaultUser);
-        if (f.has(USER)) {
+        String user = fields.get(USER, defaultUser);
+        if (fields.has(USER)) {
             AccountParser.checkUser(accounts, user).ifPresent(problem -> {
-                throw f.error(USER, problem);
+                throw fields.error(USER, problem);
             });
         }
         return user;
     }
 
-    private static List<AccountSpec> accounts(ParsedFields f) {
-        if (!f.context().isDeclared(NameKind.ACCOUNT, AccountSpec.APP)) {
-            f.context().declare(NameKind.ACCOUNT, AccountSpec.APP, f.location(ACCOUNTS));
+    private static List<AccountSpec> accounts(ParsedFields fields) {
+        if (!fields.context().isDeclared(NameKind.ACCOUNT, AccountSpec.APP)) {
+            fields.context().declare(NameKind.ACCOUNT, AccountSpec.APP, fields.location(ACCOUNTS));
         }
-        return AccountParser.withDefaultAccount(f.context()
+        return AccountParser.withDefaultAccount(fields.context()
                 .clusterDefinition()
                 .map(ClusterDefinition::accounts)
-                .orElseGet(() -> f.get(ACCOUNTS, List.of())));
+                .orElseGet(() -> fields.get(ACCOUNTS, List.of())));
     }
 
     private static String version(String text) {

@@ -34,7 +34,7 @@ public final class ScenarioWriter {
         sections.put(
                 "server",
                 isDefaultProfile ? "" : "server: " + scenario.profile().keyword() + "\n");
-        sections.put("clusters", TopologyWriter.formatKeys(scenario));
+        sections.put("clusters", TopologyWriter.formatTopologyKeys(scenario));
         sections.put(
                 "meta leader",
                 scenario.metaLeader()
@@ -46,7 +46,7 @@ public final class ScenarioWriter {
         sections.put("workload", formatWorkloads(scenario));
         StringBuilder text = new StringBuilder();
         sections.forEach((key, section) -> {
-            comments.above(key).forEach(comment -> text.append(formatComment(comment)));
+            comments.commentsAbove(key).forEach(comment -> text.append(formatComment(comment)));
             text.append(section);
         });
         return text.toString();
@@ -106,7 +106,8 @@ public final class ScenarioWriter {
     private static String formatStreams(Scenario scenario, CommentSource comments) {
         StringBuilder text = new StringBuilder(scenario.streams().isEmpty() ? "" : "streams:\n");
         String defaultAccount = scenario.accounts().get(0).name();
-        scenario.streams().forEach(stream -> text.append(StreamWriter.formatItem(stream, defaultAccount, comments)));
+        scenario.streams()
+                .forEach(stream -> text.append(StreamSpecWriter.formatItem(stream, defaultAccount, comments)));
         return text.toString();
     }
 

@@ -67,21 +67,21 @@ final class ServerConfigParser {
         return new Sync(false, micros);
     }
 
-    private static ServerConfig config(ParsedFields f) {
-        OptionalLong duration = TopologyParser.optionalLong(f, LAME_DUCK_DURATION);
-        OptionalLong grace = TopologyParser.optionalLong(f, LAME_DUCK_GRACE_PERIOD);
+    private static ServerConfig config(ParsedFields fields) {
+        OptionalLong duration = TopologyParser.optionalLong(fields, LAME_DUCK_DURATION);
+        OptionalLong grace = TopologyParser.optionalLong(fields, LAME_DUCK_GRACE_PERIOD);
         ServerConfig config = new ServerConfig(
-                f.find(SYNC_INTERVAL),
-                TopologyParser.optionalLong(f, PING_INTERVAL),
+                fields.find(SYNC_INTERVAL),
+                TopologyParser.optionalLong(fields, PING_INTERVAL),
                 duration,
                 grace,
-                TopologyParser.optionalInt(f, MAX_HA_ASSETS),
-                f.find(UNIQUE_TAG),
-                TopologyParser.optionalLong(f, META_COMPACT),
-                TopologyParser.optionalLong(f, META_COMPACT_SIZE));
+                TopologyParser.optionalInt(fields, MAX_HA_ASSETS),
+                fields.find(UNIQUE_TAG),
+                TopologyParser.optionalLong(fields, META_COMPACT),
+                TopologyParser.optionalLong(fields, META_COMPACT_SIZE));
         Optional<String> problem = config.validate();
         if (problem.isPresent()) {
-            throw f.error(grace.isPresent() ? LAME_DUCK_GRACE_PERIOD : LAME_DUCK_DURATION, problem.get());
+            throw fields.error(grace.isPresent() ? LAME_DUCK_GRACE_PERIOD : LAME_DUCK_DURATION, problem.get());
         }
         return config;
     }

@@ -42,8 +42,8 @@ import wavetank.sim.scenario.yaml.YamlNode;
 final class StreamSpecParser {
     /** A stream configuration key and the setter for its value. */
     private record Setting<T>(Key<T> key, BiConsumer<StreamConfigBuilder, T> setter) {
-        void apply(ParsedFields f, StreamConfigBuilder builder) {
-            f.find(key).ifPresent(value -> setter.accept(builder, value));
+        void apply(ParsedFields fields, StreamConfigBuilder builder) {
+            fields.find(key).ifPresent(value -> setter.accept(builder, value));
         }
     }
 
@@ -53,7 +53,8 @@ final class StreamSpecParser {
     private static final NodeParser<Long> LONG_LIMIT = NodeParsers.longRange(-1, Long.MAX_VALUE);
     private static final NodeParser<Long> SIZE_LIMIT =
             NodeParsers.parsed(text -> text.equals("-1") ? -1 : SizeFormat.parse(text), "1GiB", "-1");
-    private static final NodeParser<Long> NANOS = NodeParsers.map(CommonParsers.DURATION, CommonParsers::toNanos);
+    private static final NodeParser<Long> DURATION_NANOS =
+            NodeParsers.map(CommonParsers.DURATION, CommonParsers::toNanos);
     private static final NodeParser<Integer> REPLICA_COUNT = NodeParsers.intRange(1, 5);
 
     private static final Key<String> SRC = Key.required("src", NodeParsers.text(), "Source subject pattern.");
@@ -61,12 +62,16 @@ final class StreamSpecParser {
     private static final Key<Boolean> HEADERS_ONLY =
             Key.optional("headers_only", NodeParsers.yesNo(), "Republishes only the headers.");
     private static final NodeParser<SubjectTransform> TRANSFORM =
-            MapParser.of(f -> new SubjectTransform(f.get(SRC), f.get(DEST, "")), SRC, DEST);
+            MapParser.of(fields -> new SubjectTransform(fields.get(SRC), fields.get(DEST, "")), SRC, DEST);
     private static final NodeParser<Republish> REPUBLISH = MapParser.of(
-            f -> new Republish(f.get(SRC), f.get(DEST, ""), f.get(HEADERS_ONLY, false)), SRC, DEST, HEADERS_ONLY);
+            fields -> new Republish(fields.get(SRC), fields.get(DEST, ""), fields.get(HEADERS_ONLY, false)),
+            SRC,
+            DEST,
+            HEADERS_ONLY);
 
-    private static final Key<String> SOURCE = Key.required("name", CommonParsers.STREAM, "Name of the origin stream.");
-    private static final Key<Long> START =
+    private static final Key<String> SOURCE_NAME =
+            Key.required("name", CommonParsers.STREAM, "Name of the origin stream.");
+    private static final Key<Long> START_SEQ =
             Key.optional("opt_start_seq", NodeParsers.longRange(0, Long.MAX_VALUE), "First sequence to replicate.");
     private static final Key<String> SOURCE_FILTER =
             Key.optional("filter_subject", CommonParsers.SUBJECT_PATTERN, "Replicates only matching subjects.");
@@ -79,28 +84,30 @@ final class StreamSpecParser {
     private static final Key<ExternalStream> EXTERNAL = Key.optional(
             "external",
             MapParser.of(
-                    f -> new ExternalStream(f.get(EXTERNAL_API), f.get(EXTERNAL_DELIVER, "")),
+                    fields -> new ExternalStream(fields.get(EXTERNAL_API), fields.get(EXTERNAL_DELIVER, "")),
                     EXTERNAL_API,
                     EXTERNAL_DELIVER),
             "Access to an origin in another account.");
     private static final NodeParser<StreamSource> STREAM_SOURCE = MapParser.of(
-                    StreamSpecParser::source, SOURCE, START, SOURCE_FILTER, TRANSFORMS, EXTERNAL)
-            .withShorthand(SOURCE);
+                    StreamSpecParser::source, SOURCE_NAME, START_SEQ, SOURCE_FILTER, TRANSFORMS, EXTERNAL)
+            .withShorthand(SOURCE_NAME);
 
     private static final Key<String> PLACEMENT_CLUSTER =
             Key.optional("cluster", CommonParsers.nameReference(NameKind.CLUSTER), "Cluster that hosts the replicas.");
     private static final Key<List<String>> PLACEMENT_TAGS =
             Key.optional("tags", TopologyParser.TAGS, "Tags that the servers must have.");
     private static final NodeParser<Placement> PLACEMENT = MapParser.of(
-            f -> new Placement(f.get(PLACEMENT_CLUSTER, ""), f.get(PLACEMENT_TAGS, List.of()), ""),
+            fields -> new Placement(fields.get(PLACEMENT_CLUSTER, ""), fields.get(PLACEMENT_TAGS, List.of()), ""),
             PLACEMENT_CLUSTER,
             PLACEMENT_TAGS);
-    private static final Key<Long> INACTIVE =
-            Key.optional("inactive_threshold", NANOS, "Idle time after which a consumer is deleted.");
+    private static final Key<Long> INACTIVE_THRESHOLD =
+            Key.optional("inactive_threshold", DURATION_NANOS, "Idle time after which a consumer is deleted.");
     private static final Key<Integer> MAX_ACK_PENDING =
             Key.optional("max_ack_pending", CommonParsers.INT_LIMIT, "Maximum number of unacknowledged messages.");
-    private static final NodeParser<ConsumerLimits> LIMITS = MapParser.of(
-            f -> new ConsumerLimits(f.get(INACTIVE, 0L), f.get(MAX_ACK_PENDING, 0)), INACTIVE, MAX_ACK_PENDING);
+    private static final NodeParser<ConsumerLimits> CONSUMER_LIMITS = MapParser.of(
+            fields -> new ConsumerLimits(fields.get(INACTIVE_THRESHOLD, 0L), fields.get(MAX_ACK_PENDING, 0)),
+            INACTIVE_THRESHOLD,
+            MAX_ACK_PENDING);
 
     private static final Key<String> NAME = Key.required(
             "name",
@@ -139,7 +146,7 @@ final class StreamSpecParser {
                     (c, v) -> c.discard(v)),
             setting("max_msgs", LONG_LIMIT, "Maximum number of messages.", (c, v) -> c.maxMsgs(v)),
             setting("max_bytes", SIZE_LIMIT, "Maximum total size.", (c, v) -> c.maxBytes(v)),
-            setting("max_age", NANOS, "Maximum message age.", (c, v) -> c.maxAgeNanos(v)),
+            setting("max_age", DURATION_NANOS, "Maximum message age.", (c, v) -> c.maxAgeNanos(v)),
             setting(
                     "max_msgs_per_subject",
                     LONG_LIMIT,
@@ -153,7 +160,7 @@ final class StreamSpecParser {
                     (c, v) -> c.maxConsumers(v)),
             setting(
                     "duplicate_window",
-                    NANOS,
+                    DURATION_NANOS,
                     "How long message ids are tracked for deduplication.",
                     (c, v) -> c.duplicateWindowNanos(v)),
             setting("description", NodeParsers.text(), "Description.", (c, v) -> c.description(v)),
@@ -193,7 +200,7 @@ final class StreamSpecParser {
             flag("allow_batched", "Allows fast batch publishing.", (c, v) -> c.allowBatched(v)),
             setting(
                     "subject_delete_marker_ttl",
-                    NANOS,
+                    DURATION_NANOS,
                     "TTL of subject delete markers.",
                     (c, v) -> c.subjectDeleteMarkerTtlNanos(v)),
             setting(
@@ -202,7 +209,11 @@ final class StreamSpecParser {
                             "persist_mode", Map.entry("default", "default"), Map.entry("async", "async")),
                     "With async, the stream ignores 'sync_interval: always'.",
                     (c, v) -> c.persistMode(v)),
-            setting("consumer_limits", LIMITS, "Limits for the stream's consumers.", (c, v) -> c.consumerLimits(v)),
+            setting(
+                    "consumer_limits",
+                    CONSUMER_LIMITS,
+                    "Limits for the stream's consumers.",
+                    (c, v) -> c.consumerLimits(v)),
             setting(
                     "metadata",
                     NodeParsers.of(StreamSpecParser::metadata, new NodeSchema.Any()),
@@ -263,64 +274,66 @@ final class StreamSpecParser {
         return metadata;
     }
 
-    private static StreamSource source(ParsedFields f) {
+    private static StreamSource source(ParsedFields fields) {
         return new StreamSource(
-                f.get(SOURCE),
-                f.get(START, 0L),
+                fields.get(SOURCE_NAME),
+                fields.get(START_SEQ, 0L),
                 ApiTime.ZERO,
-                f.get(SOURCE_FILTER, ""),
-                f.get(TRANSFORMS, List.of()),
-                f.find(EXTERNAL).orElse(null));
+                fields.get(SOURCE_FILTER, ""),
+                fields.get(TRANSFORMS, List.of()),
+                fields.find(EXTERNAL).orElse(null));
     }
 
-    private static StreamSpec stream(ParsedFields f) {
-        StreamConfigBuilder builder = StreamConfig.builder().name(f.get(NAME)).numReplicas(1);
-        SETTINGS.forEach(setting -> setting.apply(f, builder));
+    private static StreamSpec stream(ParsedFields fields) {
+        StreamConfigBuilder builder =
+                StreamConfig.builder().name(fields.get(NAME)).numReplicas(1);
+        SETTINGS.forEach(setting -> setting.apply(fields, builder));
         StreamSpec stream = new StreamSpec(
-                f.node().location(),
-                f.get(ACCOUNT, f.context().firstAccount()),
+                fields.node().location(),
+                fields.get(ACCOUNT, fields.context().defaultAccount()),
                 builder.build(),
-                f.find(MESSAGES),
-                f.get(PLACED_ON, List.of()),
-                f.find(LEADER),
-                f.get(CONSUMERS, List.of()));
-        checkPlacedOn(f, stream);
-        checkReplicaCount(f, stream);
-        checkMessages(f, stream);
-        checkUnprocessed(f, stream);
-        declareConsumers(f, stream);
+                fields.find(MESSAGES),
+                fields.get(PLACED_ON, List.of()),
+                fields.find(LEADER),
+                fields.get(CONSUMERS, List.of()));
+        checkPlacedOn(fields, stream);
+        checkReplicaCount(fields, stream);
+        checkMessages(fields, stream);
+        checkUnprocessed(fields, stream);
+        declareConsumers(fields, stream);
         return stream;
     }
 
-    private static void checkUnprocessed(ParsedFields f, StreamSpec stream) {
+    private static void checkUnprocessed(ParsedFields fields, StreamSpec stream) {
         boolean hasUnprocessed =
                 stream.consumers().stream().anyMatch(c -> c.unprocessed().isPresent());
         if (hasUnprocessed && stream.config().retention() != Retention.LIMITS) {
-            throw f.error(
+            throw fields.error(
                     CONSUMERS, "'unprocessed' requires 'retention: limits'; other policies delete processed messages");
         }
     }
 
-    private static void checkPlacedOn(ParsedFields f, StreamSpec stream) {
-        List<String> placed = stream.placedOn();
-        if (!f.has(PLACED_ON)) {
+    private static void checkPlacedOn(ParsedFields fields, StreamSpec stream) {
+        List<String> placedOn = stream.placedOn();
+        if (!fields.has(PLACED_ON)) {
             return;
         }
-        if (new LinkedHashSet<>(placed).size() < placed.size()) {
-            throw f.error(PLACED_ON, "'placed on' lists a server twice");
+        if (new LinkedHashSet<>(placedOn).size() < placedOn.size()) {
+            throw fields.error(PLACED_ON, "'placed on' lists a server twice");
         }
         int replicas = stream.config().numReplicas();
-        if (placed.size() != replicas) {
-            throw f.error(PLACED_ON, "'placed on' lists " + placed.size() + " servers, but 'replicas' is " + replicas);
+        if (placedOn.size() != replicas) {
+            throw fields.error(
+                    PLACED_ON, "'placed on' lists " + placedOn.size() + " servers, but 'replicas' is " + replicas);
         }
-        stream.leader().filter(leader -> !placed.contains(leader)).ifPresent(leader -> {
-            throw f.error(LEADER, "leader " + leader + " is not listed in 'placed on'");
+        stream.leader().filter(leader -> !placedOn.contains(leader)).ifPresent(leader -> {
+            throw fields.error(LEADER, "leader " + leader + " is not listed in 'placed on'");
         });
-        f.context()
+        fields.context()
                 .defer(
-                        f.nodeOf(PLACED_ON).location(),
+                        fields.nodeOf(PLACED_ON).location(),
                         s -> ReferenceChecker.problemIf(
-                                placed.stream()
+                                placedOn.stream()
                                                 .flatMap(server -> s.topology().clusterOf(server).stream())
                                                 .distinct()
                                                 .count()
@@ -328,44 +341,44 @@ final class StreamSpecParser {
                                 "'placed on' lists servers of several clusters; all replicas must be in one cluster"));
     }
 
-    private static void checkReplicaCount(ParsedFields f, StreamSpec stream) {
+    private static void checkReplicaCount(ParsedFields fields, StreamSpec stream) {
         int replicas = stream.config().numReplicas();
-        f.context().defer(f.nodeOf(REPLICAS).location(), s -> {
-            int largestCluster = s.topology().clusters().stream()
+        fields.context().defer(fields.nodeOf(REPLICAS).location(), s -> {
+            int largestClusterSize = s.topology().clusters().stream()
                     .filter(cluster -> isEligible(stream, cluster))
                     .mapToInt(cluster -> cluster.servers().size())
                     .max()
                     .orElse(replicas);
             return ReferenceChecker.problemIf(
-                    replicas > largestCluster,
+                    replicas > largestClusterSize,
                     "'replicas' is " + replicas + ", but " + describeEligibleClusters(s, stream) + " has "
-                            + largestCluster + " servers");
+                            + largestClusterSize + " servers");
         });
     }
 
     /**
      * Rejects preloaded messages if the stream has no subject to publish them to, or if they cannot fit on any server.
      */
-    private static void checkMessages(ParsedFields f, StreamSpec stream) {
-        if (f.has(MESSAGES) && stream.effectiveSubjects().isEmpty()) {
-            throw f.error(
+    private static void checkMessages(ParsedFields fields, StreamSpec stream) {
+        if (fields.has(MESSAGES) && stream.effectiveSubjects().isEmpty()) {
+            throw fields.error(
                     MESSAGES,
                     stream.name()
                             + (stream.config().mirror() == null
                                     ? " has no subjects: all its messages come from its sources"
                                     : " is a mirror: all its messages come from the stream that it mirrors"));
         }
-        boolean isFile = stream.config().storage() == Storage.FILE;
-        stream.messages()
-                .ifPresent(preload -> f.context().defer(f.nodeOf(MESSAGES).location(), s -> {
+        boolean isFileStorage = stream.config().storage() == Storage.FILE;
+        stream.messages().ifPresent(preload -> fields.context()
+                .defer(fields.nodeOf(MESSAGES).location(), s -> {
                     long capacity = s.topology().servers().stream()
-                            .mapToLong(server -> isFile ? server.maxFile() : server.maxMemory())
+                            .mapToLong(server -> isFileStorage ? server.maxFile() : server.maxMemory())
                             .max()
                             .orElse(Long.MAX_VALUE);
                     return ReferenceChecker.problemIf(
                             preload.count() > capacity / (preload.sizeBytes() + MESSAGE_OVERHEAD),
                             "the messages exceed the server storage limit of " + SizeFormat.format(capacity) + " ("
-                                    + (isFile ? "max_file" : "max_memory") + ")");
+                                    + (isFileStorage ? "max_file" : "max_memory") + ")");
                 }));
     }
 
@@ -384,10 +397,11 @@ final class StreamSpecParser {
         return clusters.size() == 1 ? "cluster " + clusters.get(0) : "the largest cluster";
     }
 
-    private static void declareConsumers(ParsedFields f, StreamSpec stream) {
+    private static void declareConsumers(ParsedFields fields, StreamSpec stream) {
         for (ConsumerSpec consumer : stream.consumers()) {
             String name = stream.name() + " > " + consumer.name();
-            f.context().declare(NameKind.CONSUMER, name, f.nodeOf(CONSUMERS).location());
+            fields.context()
+                    .declare(NameKind.CONSUMER, name, fields.nodeOf(CONSUMERS).location());
         }
     }
 }

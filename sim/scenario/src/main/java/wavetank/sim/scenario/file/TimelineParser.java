@@ -90,17 +90,17 @@ final class TimelineParser {
 
     private static List<TimelineEntry> timeline(YamlNode value) {
         List<TimelineEntry> entries = new ArrayList<>();
-        long earliest = 0;
+        long earliestMicros = 0;
         for (YamlNode item : value.list()) {
             TimelineEntry entry = ENTRY.parse(item);
-            if (entry.trigger() instanceof Trigger.At at && at.micros() < earliest) {
+            if (entry.trigger() instanceof Trigger.At at && at.micros() < earliestMicros) {
                 throw item.find(AT.name())
                         .orElse(item)
                         .error("entries are out of order: 'at' is " + DurationFormat.format(at.micros())
-                                + ", but earlier entries reach " + DurationFormat.format(earliest));
+                                + ", but earlier entries reach " + DurationFormat.format(earliestMicros));
             }
-            earliest = earliestEnd(entry, earliest);
-            checkEnd(item, earliest);
+            earliestMicros = earliestEnd(entry, earliestMicros);
+            checkEnd(item, earliestMicros);
             entries.add(entry);
         }
         return entries;
@@ -114,7 +114,7 @@ final class TimelineParser {
                                 scenario.runForMicros().isEmpty(),
                                 "'faults' requires 'run for', because the run does not wait for them"));
         List<TimelineEntry> faults = new ArrayList<>();
-        long earliest = 0;
+        long earliestMicros = 0;
         for (YamlNode item : value.list()) {
             TimelineEntry entry = ENTRY.parse(item);
             if (!(entry.trigger() instanceof Trigger.At at)) {
@@ -123,12 +123,12 @@ final class TimelineParser {
             if (!(entry.action().orElse(null) instanceof Action.Fault)) {
                 throw item.error("this action is not a fault; move it to 'timeline'");
             }
-            if (at.micros() < earliest) {
+            if (at.micros() < earliestMicros) {
                 throw item.error("entries are out of order: 'at' is " + DurationFormat.format(at.micros())
-                        + ", but earlier entries reach " + DurationFormat.format(earliest));
+                        + ", but earlier entries reach " + DurationFormat.format(earliestMicros));
             }
-            earliest = at.micros();
-            checkEnd(item, earliest);
+            earliestMicros = at.micros();
+            checkEnd(item, earliestMicros);
             faults.add(entry);
         }
         return faults;
@@ -138,19 +138,19 @@ final class TimelineParser {
      * Rejects an entry that cannot end before the run does. Time spent waiting for conditions is unknown and not
      * counted.
      */
-    private static void checkEnd(YamlNode item, long earliest) {
+    private static void checkEnd(YamlNode item, long earliestMicros) {
         item.context().defer(item.location(), scenario -> {
             long end = scenario.runForMicros().orElse(Micros.NEVER);
             return ReferenceChecker.problemIf(
-                    earliest > end,
-                    "this entry ends at " + DurationFormat.format(earliest)
+                    earliestMicros > end,
+                    "this entry ends at " + DurationFormat.format(earliestMicros)
                             + " at the earliest, after the end of the run (run for: " + DurationFormat.format(end)
                             + ")");
         });
     }
 
-    private static long earliestEnd(TimelineEntry entry, long earliest) {
-        long time = earliest;
+    private static long earliestEnd(TimelineEntry entry, long earliestMicros) {
+        long time = earliestMicros;
         if (entry.trigger() instanceof Trigger.Every) {
             return time;
         }
@@ -162,89 +162,94 @@ final class TimelineParser {
         return entry.action().orElse(null) instanceof Action.Wait wait ? time + wait.micros() : time;
     }
 
-    private static TimelineEntry entry(ParsedFields f) {
-        Trigger trigger = trigger(f);
-        Optional<Action> action = action(f);
+    private static TimelineEntry entry(ParsedFields fields) {
+        Trigger trigger = trigger(fields);
+        Optional<Action> action = action(fields);
         if (action.isEmpty() && !(trigger instanceof Trigger.After) && !(trigger instanceof Trigger.OnCondition)) {
-            throw f.node().error("an entry requires an action, such as 'kill: n1'");
+            throw fields.node().error("an entry requires an action, such as 'kill: n1'");
         }
-        checkOptions(f, action);
-        Optional<Long> duration = f.find(FOR);
+        checkOptions(fields, action);
+        Optional<Long> duration = fields.find(FOR);
         return new TimelineEntry(
-                f.node().location(),
+                fields.node().location(),
                 trigger,
                 action,
                 duration.isPresent() ? OptionalLong.of(duration.get()) : OptionalLong.empty(),
-                f.find(VIA),
-                f.get(ANSWERS, List.of()),
-                f.get(EXPECT, List.of()),
-                f.find(AS),
-                f.find(NOTE));
+                fields.find(VIA),
+                fields.get(ANSWERS, List.of()),
+                fields.get(EXPECT, List.of()),
+                fields.find(AS),
+                fields.find(NOTE));
     }
 
-    private static Trigger trigger(ParsedFields f) {
+    private static Trigger trigger(ParsedFields fields) {
         for (int i = 0; i < TRIGGER_KEYS.size(); i++) {
             for (int j = i + 1; j < TRIGGER_KEYS.size(); j++) {
-                f.requireExclusive(
+                fields.requireExclusive(
                         TRIGGER_KEYS.get(i),
                         TRIGGER_KEYS.get(j),
                         " (an entry has one trigger; use a separate 'wait' entry for a delay)");
             }
         }
-        if (f.has(WITHIN) && !f.has(WHEN)) {
-            throw f.error(WITHIN, "'within' requires 'when'");
+        if (fields.has(WITHIN) && !fields.has(WHEN)) {
+            throw fields.error(WITHIN, "'within' requires 'when'");
         }
-        if (f.has(AT)) {
-            return new Trigger.At(f.get(AT));
+        if (fields.has(AT)) {
+            return new Trigger.At(fields.get(AT));
         }
-        if (f.has(AFTER)) {
-            return new Trigger.After(f.get(AFTER));
+        if (fields.has(AFTER)) {
+            return new Trigger.After(fields.get(AFTER));
         }
-        if (f.has(EVERY)) {
-            return new Trigger.Every(f.get(EVERY));
+        if (fields.has(EVERY)) {
+            return new Trigger.Every(fields.get(EVERY));
         }
-        return f.has(WHEN)
-                ? new Trigger.OnCondition(f.get(WHEN), f.nodeOf(WHEN).text(), f.get(WITHIN, Micros.MINUTE))
+        return fields.has(WHEN)
+                ? new Trigger.OnCondition(
+                        fields.get(WHEN), fields.nodeOf(WHEN).text(), fields.get(WITHIN, Micros.MINUTE))
                 : new Trigger.Next();
     }
 
-    private static Optional<Action> action(ParsedFields f) {
-        Map<Key<? extends Action>, Action> found = new LinkedHashMap<>();
+    private static Optional<Action> action(ParsedFields fields) {
+        Map<Key<? extends Action>, Action> actionsByKey = new LinkedHashMap<>();
         for (Key<? extends Action> key : ActionParser.ALL) {
-            f.find(key).ifPresent(action -> found.put(key, action));
+            fields.find(key).ifPresent(action -> actionsByKey.put(key, action));
         }
-        if (found.size() > 1) {
-            List<Key<? extends Action>> ordered = found.keySet().stream()
-                    .sorted((a, b) -> f.location(a).compareTo(f.location(b)))
+        if (actionsByKey.size() > 1) {
+            List<Key<? extends Action>> keysInFileOrder = actionsByKey.keySet().stream()
+                    .sorted((a, b) -> fields.location(a).compareTo(fields.location(b)))
                     .toList();
-            Key<?> second = ordered.get(1);
-            throw f.context()
+            Key<?> second = keysInFileOrder.get(1);
+            throw fields.context()
                     .error(
-                            f.location(second),
+                            fields.location(second),
                             "an entry can have only one action, but this one has '"
-                                    + ordered.get(0).name() + "' and '" + second.name()
+                                    + keysInFileOrder.get(0).name() + "' and '" + second.name()
                                     + "'");
         }
-        return found.values().stream().findFirst();
+        return actionsByKey.values().stream().findFirst();
     }
 
-    private static void checkOptions(ParsedFields f, Optional<Action> action) {
-        boolean command = action.orElse(null) instanceof Action.Run || action.orElse(null) instanceof Action.Show;
-        boolean reversible = action.orElse(null) instanceof Action.Fault fault && fault.isReversible();
-        require(f, FOR, reversible, "is valid only with a reversible fault");
-        require(f, VIA, command || action.orElse(null) instanceof Action.Api, "is valid only with run, show or api");
-        require(f, ANSWERS, command, "is valid only with run or show");
-        require(f, AS, selectsServers(action), "is valid only with an action that selects servers");
-        for (DeclaredExpectation expected : f.get(EXPECT, List.of())) {
-            if (expected.expectation() instanceof Expectation.CommandFails && !command) {
-                throw f.context().error(expected.location(), "'command fails' is valid only with run or show");
+    private static void checkOptions(ParsedFields fields, Optional<Action> action) {
+        boolean isCommand = action.orElse(null) instanceof Action.Run || action.orElse(null) instanceof Action.Show;
+        boolean isReversibleFault = action.orElse(null) instanceof Action.Fault fault && fault.isReversible();
+        rejectUnlessAllowed(fields, FOR, isReversibleFault, "is valid only with a reversible fault");
+        rejectUnlessAllowed(
+                fields,
+                VIA,
+                isCommand || action.orElse(null) instanceof Action.Api,
+                "is valid only with run, show or api");
+        rejectUnlessAllowed(fields, ANSWERS, isCommand, "is valid only with run or show");
+        rejectUnlessAllowed(fields, AS, selectsServers(action), "is valid only with an action that selects servers");
+        for (DeclaredExpectation expected : fields.get(EXPECT, List.of())) {
+            if (expected.expectation() instanceof Expectation.CommandFails && !isCommand) {
+                throw fields.context().error(expected.location(), "'command fails' is valid only with run or show");
             }
         }
     }
 
-    private static void require(ParsedFields f, Key<?> key, boolean allowed, String message) {
-        if (f.has(key) && !allowed) {
-            throw f.context().error(f.location(key), "'" + key.name() + "' " + message);
+    private static void rejectUnlessAllowed(ParsedFields fields, Key<?> key, boolean allowed, String message) {
+        if (fields.has(key) && !allowed) {
+            throw fields.context().error(fields.location(key), "'" + key.name() + "' " + message);
         }
     }
 

@@ -25,7 +25,7 @@ import wavetank.sim.scenario.yaml.YamlNode;
 /** Parser for the {@code servers} and {@code clusters} sections. */
 final class TopologyParser {
     /** The value of a {@code servers} key: either a count or an explicit list. */
-    record ServerList(int count, List<Topology.Server> named, YamlNode node) {}
+    record ServerList(int count, List<Topology.Server> listedServers, YamlNode node) {}
 
     private static final int MAX_PORT = 65_535;
 
@@ -48,13 +48,13 @@ final class TopologyParser {
             Key.optional("http", NodeParsers.intRange(1, MAX_PORT), "Monitoring port for 'wavetank serve'.");
 
     private static final MapParser<Topology.Server> SERVER = MapParser.of(
-                    f -> new Topology.Server(
-                            f.get(NAME),
-                            f.get(TAG_LIST, List.of()),
-                            f.get(MAX_MEMORY, Topology.DEFAULT_MAX_MEMORY),
-                            f.get(MAX_FILE, Topology.DEFAULT_MAX_FILE),
-                            f.get(CONFIG, ServerConfig.NONE),
-                            new Topology.Ports(optionalInt(f, PORT), optionalInt(f, HTTP))),
+                    fields -> new Topology.Server(
+                            fields.get(NAME),
+                            fields.get(TAG_LIST, List.of()),
+                            fields.get(MAX_MEMORY, Topology.DEFAULT_MAX_MEMORY),
+                            fields.get(MAX_FILE, Topology.DEFAULT_MAX_FILE),
+                            fields.get(CONFIG, ServerConfig.NONE),
+                            new Topology.Ports(optionalInt(fields, PORT), optionalInt(fields, HTTP))),
                     NAME,
                     TAG_LIST,
                     MAX_MEMORY,
@@ -74,11 +74,11 @@ final class TopologyParser {
             "config",
             NodeParsers.oneOrMore(NodeParsers.text("n1.conf", "SERVER_NAME=n1 nats.conf")),
             "One nats-server configuration file per server.");
-    private static final MapParser<List<String>> FILES = MapParser.of(f -> f.get(CONFIG_FILES), CONFIG_FILES);
+    private static final MapParser<List<String>> FILES = MapParser.of(fields -> fields.get(CONFIG_FILES), CONFIG_FILES);
 
     /** The top-level {@code servers} key: a count, a list, or configuration files (see {@link #readConfFiles}). */
-    static final NodeParser<ServerList> SERVERS_OR_FILES =
-            NodeParsers.mapOr(NodeParsers.of(value -> new ServerList(0, List.of(), value), FILES.schema()), SERVERS);
+    static final NodeParser<ServerList> SERVERS_OR_FILES = NodeParsers.mapNodeOrElse(
+            NodeParsers.of(value -> new ServerList(0, List.of(), value), FILES.schema()), SERVERS);
 
     static final NodeParser<String> CLUSTER_NAME =
             NodeParsers.parsed(text -> NameParser.serverName("cluster", text), "C1");
@@ -97,30 +97,30 @@ final class TopologyParser {
         if (value.isScalar()) {
             return new ServerList(SERVER_COUNT.parse(value), List.of(), value);
         }
-        List<Topology.Server> named = SERVER_LIST.parse(value);
-        if (named.isEmpty()) {
+        List<Topology.Server> listedServers = SERVER_LIST.parse(value);
+        if (listedServers.isEmpty()) {
             throw value.error("at least one server is required");
         }
-        return new ServerList(0, named, value);
+        return new ServerList(0, listedServers, value);
     }
 
     /** Creates a single-cluster topology. Servers given as a count are named n1, n2 and so on. */
     static Topology singleCluster(String cluster, ServerList servers) {
-        List<Topology.Server> created = servers.named();
-        if (created.isEmpty()) {
-            created = Topology.ofServers(servers.count()).servers();
-            declare(created, servers.node());
+        List<Topology.Server> clusterServers = servers.listedServers();
+        if (clusterServers.isEmpty()) {
+            clusterServers = Topology.ofServers(servers.count()).servers();
+            declare(clusterServers, servers.node());
         }
-        return new Topology(List.of(new Topology.Cluster(cluster, created)));
+        return new Topology(List.of(new Topology.Cluster(cluster, clusterServers)));
     }
 
-    private static Topology.Cluster cluster(ParsedFields f) {
-        ServerList servers = f.get(CLUSTER_SERVERS);
-        if (!servers.named().isEmpty()) {
-            return new Topology.Cluster(f.get(CLUSTER), servers.named());
+    private static Topology.Cluster cluster(ParsedFields fields) {
+        ServerList servers = fields.get(CLUSTER_SERVERS);
+        if (!servers.listedServers().isEmpty()) {
+            return new Topology.Cluster(fields.get(CLUSTER), servers.listedServers());
         }
-        Topology.Cluster cluster = Topology.cluster(f.get(CLUSTER), servers.count());
-        declare(cluster.servers(), f.nodeOf(CLUSTER));
+        Topology.Cluster cluster = Topology.cluster(fields.get(CLUSTER), servers.count());
+        declare(cluster.servers(), fields.nodeOf(CLUSTER));
         return cluster;
     }
 
@@ -146,13 +146,13 @@ final class TopologyParser {
         servers.forEach(s -> value.context().declare(NameKind.SERVER, s.name(), value.location()));
     }
 
-    static OptionalLong optionalLong(ParsedFields f, Key<Long> key) {
-        Optional<Long> value = f.find(key);
+    static OptionalLong optionalLong(ParsedFields fields, Key<Long> key) {
+        Optional<Long> value = fields.find(key);
         return value.isPresent() ? OptionalLong.of(value.get()) : OptionalLong.empty();
     }
 
-    static OptionalInt optionalInt(ParsedFields f, Key<Integer> key) {
-        Optional<Integer> value = f.find(key);
+    static OptionalInt optionalInt(ParsedFields fields, Key<Integer> key) {
+        Optional<Integer> value = fields.find(key);
         return value.isPresent() ? OptionalInt.of(value.get()) : OptionalInt.empty();
     }
 }

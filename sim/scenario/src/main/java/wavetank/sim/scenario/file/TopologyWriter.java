@@ -26,14 +26,14 @@ import wavetank.sim.scenario.yaml.YamlWriter;
 public final class TopologyWriter {
     private static final List<String> REPLACED_KEYS = List.of("servers", "cluster", "clusters", "accounts", "user");
 
-    private static final Pattern PLAIN = Pattern.compile("[A-Za-z$][A-Za-z0-9_.$*>-]*");
+    private static final Pattern PLAIN_SCALAR = Pattern.compile("[A-Za-z$][A-Za-z0-9_.$*>-]*");
     private static final Pattern YAML_KEYWORDS = Pattern.compile("(?i)null|true|false|yes|no|on|off|y|n");
 
     private TopologyWriter() {}
 
     /** Formats a scenario file that contains only the title, servers and accounts. */
     public static String format(Scenario scenario) {
-        return "scenario: " + quote(scenario.title()) + "\n" + formatKeys(scenario);
+        return "scenario: " + quote(scenario.title()) + "\n" + formatTopologyKeys(scenario);
     }
 
     /**
@@ -47,7 +47,7 @@ public final class TopologyWriter {
             return text;
         }
         YamlNode generated =
-                YamlReader.read(scenario.file(), formatKeys(scenario)).orElseThrow();
+                YamlReader.read(scenario.file(), formatTopologyKeys(scenario)).orElseThrow();
         Map<String, YamlNode> keys = new LinkedHashMap<>();
         generated.pairs().forEach(pair -> keys.put(pair.key().keyText(), pair.value()));
         return YamlWriter.write(root, REPLACED_KEYS, keys);
@@ -57,7 +57,7 @@ public final class TopologyWriter {
      * Formats the {@code clusters} key, and the {@code accounts} and {@code user} keys if they differ from the
      * defaults.
      */
-    static String formatKeys(Scenario scenario) {
+    static String formatTopologyKeys(Scenario scenario) {
         StringBuilder text = new StringBuilder("clusters:\n");
         for (Topology.Cluster cluster : scenario.topology().clusters()) {
             int count = cluster.servers().size();
@@ -175,7 +175,7 @@ public final class TopologyWriter {
 
     /** Returns the string as a YAML scalar, in double quotes unless it is a plain word or subject. */
     static String quote(String text) {
-        if (PLAIN.matcher(text).matches() && !YAML_KEYWORDS.matcher(text).matches()) {
+        if (PLAIN_SCALAR.matcher(text).matches() && !YAML_KEYWORDS.matcher(text).matches()) {
             return text;
         }
         StringBuilder quoted = new StringBuilder("\"");

@@ -72,8 +72,8 @@ final class VerificationParser {
             Key.optional("core", CommonParsers.SELECTOR, "Heals and checks only these servers.");
     private static final Key<ServerSelector> LEAVE_DOWN =
             Key.optional("leave down", CommonParsers.SELECTOR, "Servers that are not restarted.");
-    static final NodeParser<SettleSpec> SETTLE = NodeParsers.mapOr(
-            MapParser.of(f -> new SettleSpec(true, f.find(CORE), f.find(LEAVE_DOWN)), CORE, LEAVE_DOWN),
+    static final NodeParser<SettleSpec> SETTLE = NodeParsers.mapNodeOrElse(
+            MapParser.of(fields -> new SettleSpec(true, fields.find(CORE), fields.find(LEAVE_DOWN)), CORE, LEAVE_DOWN),
             NodeParsers.map(
                     NodeParsers.yesNo(), enabled -> new SettleSpec(enabled, Optional.empty(), Optional.empty())));
 
@@ -85,16 +85,18 @@ final class VerificationParser {
             "every",
             NodeParsers.intRange(1, Integer.MAX_VALUE),
             "Checks the expensive invariants once per this many events. Default: 1.");
-    private static final Key<Long> MINIMUM = Key.optional(
+    private static final Key<Long> MIN_ACKED_PUBLISHES = Key.optional(
             "minimum",
             NodeParsers.longRange(0, Long.MAX_VALUE),
             "Acknowledged publishes required for a conclusive run. Default: 1 with a publish workload, otherwise 0.");
     static final NodeParser<CheckSettings> CHECKS = MapParser.of(
-            f -> new CheckSettings(
-                    f.get(SKIP, List.of()), f.get(CHECK_EVERY, 1), TopologyParser.optionalLong(f, MINIMUM)),
+            fields -> new CheckSettings(
+                    fields.get(SKIP, List.of()),
+                    fields.get(CHECK_EVERY, 1),
+                    TopologyParser.optionalLong(fields, MIN_ACKED_PUBLISHES)),
             SKIP,
             CHECK_EVERY,
-            MINIMUM);
+            MIN_ACKED_PUBLISHES);
 
     static final NodeParser<List<AllowedAnomaly>> ALLOW = NodeParsers.of(
             VerificationParser::parseAllow,
@@ -111,31 +113,31 @@ final class VerificationParser {
 
     private VerificationParser() {}
 
-    private static NemesisSpec nemesis(ParsedFields f) {
-        List<NemesisSpec.FaultType> faults = f.get(FAULTS);
+    private static NemesisSpec nemesis(ParsedFields fields) {
+        List<NemesisSpec.FaultType> faults = fields.get(FAULTS);
         if (faults.isEmpty()) {
-            throw f.error(FAULTS, "'nemesis' requires at least one fault");
+            throw fields.error(FAULTS, "'nemesis' requires at least one fault");
         }
-        f.context()
+        fields.context()
                 .defer(
-                        f.nodeOf(FAULTS).location(),
+                        fields.nodeOf(FAULTS).location(),
                         s -> ReferenceChecker.problemIf(
                                 faults.contains(NemesisSpec.FaultType.CUT_GATEWAY)
                                         && s.topology().clusters().size() < 2,
                                 "'cut gateway' requires several clusters"));
-        List<NemesisSpec.TargetScope> targets = f.get(TARGETS, Arrays.asList(NemesisSpec.TargetScope.values()));
+        List<NemesisSpec.TargetScope> targets = fields.get(TARGETS, Arrays.asList(NemesisSpec.TargetScope.values()));
         NemesisSpec nemesis = new NemesisSpec(
-                f.nodeOf(FAULTS).location(),
+                fields.nodeOf(FAULTS).location(),
                 faults,
-                f.get(EVERY, NemesisSpec.DEFAULT_EVERY_MICROS),
+                fields.get(EVERY, NemesisSpec.DEFAULT_EVERY_MICROS),
                 targets,
-                f.get(QUIET, NemesisSpec.DEFAULT_QUIET_MICROS),
-                f.get(STABLE, NemesisSpec.DEFAULT_STABLE_MICROS),
-                f.get(SWARM, true),
-                f.get(MAX_CONCURRENT, NemesisSpec.DEFAULT_MAX_CONCURRENT),
-                f.get(RECOVER, NemesisSpec.DEFAULT_RECOVER_MICROS),
-                f.get(UNTIL, NemesisSpec.DEFAULT_UNTIL));
-        f.context().defer(f.node().location(), s -> checkFaultWindow(nemesis, s));
+                fields.get(QUIET, NemesisSpec.DEFAULT_QUIET_MICROS),
+                fields.get(STABLE, NemesisSpec.DEFAULT_STABLE_MICROS),
+                fields.get(SWARM, true),
+                fields.get(MAX_CONCURRENT, NemesisSpec.DEFAULT_MAX_CONCURRENT),
+                fields.get(RECOVER, NemesisSpec.DEFAULT_RECOVER_MICROS),
+                fields.get(UNTIL, NemesisSpec.DEFAULT_UNTIL));
+        fields.context().defer(fields.node().location(), s -> checkFaultWindow(nemesis, s));
         return nemesis;
     }
 
@@ -151,11 +153,11 @@ final class VerificationParser {
     }
 
     private static NemesisSpec.Until parseUntil(String text) {
-        Matcher before = BEFORE_END.matcher(text);
-        if (!before.matches()) {
+        Matcher beforeEnd = BEFORE_END.matcher(text);
+        if (!beforeEnd.matches()) {
             return new NemesisSpec.Until(false, DurationFormat.parse(text));
         }
-        return new NemesisSpec.Until(true, DurationFormat.parse(before.group(1)));
+        return new NemesisSpec.Until(true, DurationFormat.parse(beforeEnd.group(1)));
     }
 
     private static NodeSchema invariantSchema() {

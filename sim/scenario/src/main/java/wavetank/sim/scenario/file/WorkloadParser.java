@@ -30,7 +30,7 @@ final class WorkloadParser {
     /**
      * The parsed map of one workload type, such as {@code publish}, and the factory that creates the workload from it.
      */
-    private record KindFields(ParsedFields fields, Function<WorkloadSpec.Common, WorkloadSpec> factory) {}
+    private record ParsedKind(ParsedFields fields, Function<WorkloadSpec.Common, WorkloadSpec> factory) {}
 
     /** A parsed workload whose name may still have to be generated. */
     private record UnnamedWorkload(Optional<String> name, String kind, Function<String, WorkloadSpec> factory) {}
@@ -80,19 +80,19 @@ final class WorkloadParser {
     private static final Key<Long> KEEP = Key.optional(
             "keep", NodeParsers.longRange(0, Long.MAX_VALUE), "Number of messages to keep. Default: 1000.");
 
-    private static final Key<KindFields> PUBLISH = Key.optional(
+    private static final Key<ParsedKind> PUBLISH = Key.optional(
             "publish",
             kindParser(WorkloadParser::publish, TO, RATE, SIZE, PUBLISHERS, ACK_TIMEOUT, RETRY),
             "Publishes messages and waits for acknowledgements.");
-    private static final Key<KindFields> CONSUME = Key.optional(
+    private static final Key<ParsedKind> CONSUME = Key.optional(
             "consume",
             kindParser(WorkloadParser::consume, STREAM, CONSUMER, BATCH, ACK),
             "Fetches and acknowledges messages.");
-    private static final Key<KindFields> GET = Key.optional(
+    private static final Key<ParsedKind> GET = Key.optional(
             "get",
             kindParser(f -> c -> new WorkloadSpec.Get(c, f.get(STREAM), f.get(RATE, Rate.perSecond(10))), STREAM, RATE),
             "Reads stored messages through each server in turn.");
-    private static final Key<KindFields> PURGE = Key.optional(
+    private static final Key<ParsedKind> PURGE = Key.optional(
             "purge",
             kindParser(
                     f -> c -> new WorkloadSpec.Purge(
@@ -101,14 +101,14 @@ final class WorkloadParser {
                     EVERY,
                     KEEP),
             "Purges the stream periodically.");
-    private static final Key<KindFields> DELETE = Key.optional(
+    private static final Key<ParsedKind> DELETE = Key.optional(
             "delete messages",
             kindParser(
                     f -> c -> new WorkloadSpec.DeleteMessages(c, f.get(STREAM), f.get(RATE, Rate.perSecond(1))),
                     STREAM,
                     RATE),
             "Deletes individual messages.");
-    private static final List<Key<KindFields>> KINDS = List.of(PUBLISH, CONSUME, GET, PURGE, DELETE);
+    private static final List<Key<ParsedKind>> KINDS = List.of(PUBLISH, CONSUME, GET, PURGE, DELETE);
 
     private static final MapParser<UnnamedWorkload> WORKLOAD = MapParser.of(WorkloadParser::unnamedWorkload, allKeys());
     static final NodeParser<List<WorkloadSpec>> WORKLOADS =
@@ -122,11 +122,11 @@ final class WorkloadParser {
         return keys;
     }
 
-    private static MapParser<KindFields> kindParser(
+    private static MapParser<ParsedKind> kindParser(
             Function<ParsedFields, Function<WorkloadSpec.Common, WorkloadSpec>> factory, Key<?>... kindKeys) {
         List<Key<?>> keys = new ArrayList<>(List.of(kindKeys));
         keys.addAll(COMMON);
-        return MapParser.of(f -> new KindFields(f, factory.apply(f)), keys);
+        return MapParser.of(f -> new ParsedKind(f, factory.apply(f)), keys);
     }
 
     private static List<WorkloadSpec> workloads(YamlNode value) {
@@ -141,15 +141,15 @@ final class WorkloadParser {
     /** Generates a unique name: {@code publish}, {@code publish 2} and so on. */
     private static String generateName(UnnamedWorkload unnamed, YamlNode value) {
         String name = unnamed.kind();
-        for (int k = 2; value.context().isDeclared(NameKind.WORKLOAD, name); k++) {
-            name = unnamed.kind() + " " + k;
+        for (int suffix = 2; value.context().isDeclared(NameKind.WORKLOAD, name); suffix++) {
+            name = unnamed.kind() + " " + suffix;
         }
         value.context().declare(NameKind.WORKLOAD, name, value.location());
         return name;
     }
 
     private static UnnamedWorkload unnamedWorkload(ParsedFields f) {
-        List<Key<KindFields>> kinds = KINDS.stream().filter(f::has).toList();
+        List<Key<ParsedKind>> kinds = KINDS.stream().filter(f::has).toList();
         if (kinds.size() != 1) {
             String names = String.join(", ", KINDS.stream().map(Key::name).toList());
             String problem = kinds.isEmpty()
@@ -157,15 +157,15 @@ final class WorkloadParser {
                     : "a workload can have only one of " + names + ", but this one has " + kinds.size();
             throw f.node().error(problem);
         }
-        KindFields inner = f.get(kinds.get(0));
+        ParsedKind inner = f.get(kinds.get(0));
         long from = findInEither(f, inner.fields(), FROM).orElse(0L);
         Optional<Long> to = findInEither(f, inner.fields(), TO_TIME);
         if (to.isPresent() && to.get() <= from) {
-            ParsedFields owner = f.has(TO_TIME) ? f : inner.fields();
-            throw owner.error(TO_TIME, "'to time' must be later than 'from'");
+            ParsedFields declaringMap = f.has(TO_TIME) ? f : inner.fields();
+            throw declaringMap.error(TO_TIME, "'to time' must be later than 'from'");
         }
         String account =
-                findInEither(f, inner.fields(), ACCOUNT).orElse(f.context().firstAccount());
+                findInEither(f, inner.fields(), ACCOUNT).orElse(f.context().defaultAccount());
         OptionalLong end = to.isPresent() ? OptionalLong.of(to.get()) : OptionalLong.empty();
         return new UnnamedWorkload(
                 findInEither(f, inner.fields(), NAME), kinds.get(0).name(), name -> inner.factory()
@@ -225,11 +225,11 @@ final class WorkloadParser {
     }
 
     private static String describeSubjects(Scenario scenario) {
-        List<String> all = scenario.streams().stream()
+        List<String> subjects = scenario.streams().stream()
                 .map(StreamSpec::effectiveSubjects)
                 .flatMap(List::stream)
                 .toList();
-        return all.isEmpty() ? " (the file has no stream)" : " (subjects: " + String.join(", ", all) + ")";
+        return subjects.isEmpty() ? " (the file has no stream)" : " (subjects: " + String.join(", ", subjects) + ")";
     }
 
     private static Function<WorkloadSpec.Common, WorkloadSpec> consume(ParsedFields f) {

@@ -14,33 +14,43 @@ public final class ConditionParser {
     private static final Pattern AND = Pattern.compile("\\s+and\\s+");
 
     static final List<PhrasePattern<Condition>> PHRASES = List.of(
-            PhrasePattern.of("workloads done", s -> new Condition.WorkloadsDone()),
+            PhrasePattern.of("workloads done", slots -> new Condition.WorkloadsDone()),
             PhrasePattern.of(
                     "replica <server> of <group> lags by at least <number>",
-                    s -> new Condition.ReplicaLags(
-                            s.read(0, SelectorParser::parse), s.read(1, NameParser::group), s.read(2, Numbers::parse))),
+                    slots -> new Condition.ReplicaLags(
+                            slots.read(0, SelectorParser::parse),
+                            slots.read(1, NameParser::group),
+                            slots.read(2, Numbers::parse))),
             PhrasePattern.of(
                     "<stream> has at least <number> messages",
-                    s -> new Condition.HasMessages(s.read(0, NameParser::streamName), s.read(1, Numbers::parse))),
-            PhrasePattern.of("<group> has a leader", s -> new Condition.HasLeader(s.read(0, NameParser::group))),
-            PhrasePattern.of("<group> has no leader", s -> new Condition.HasNoLeader(s.read(0, NameParser::group))),
-            PhrasePattern.of("<group> leader changed", s -> new Condition.LeaderChanged(s.read(0, NameParser::group))),
+                    slots -> new Condition.HasMessages(
+                            slots.read(0, NameParser::streamName), slots.read(1, Numbers::parse))),
+            PhrasePattern.of(
+                    "<group> has a leader", slots -> new Condition.HasLeader(slots.read(0, NameParser::group))),
+            PhrasePattern.of(
+                    "<group> has no leader", slots -> new Condition.HasNoLeader(slots.read(0, NameParser::group))),
+            PhrasePattern.of(
+                    "<group> leader changed", slots -> new Condition.LeaderChanged(slots.read(0, NameParser::group))),
             PhrasePattern.of(
                     "<group> leader is <server>",
-                    s -> new Condition.LeaderIs(s.read(0, NameParser::group), s.read(1, SelectorParser::parse))),
-            PhrasePattern.of("<group> is current", s -> new Condition.IsCurrent(s.read(0, NameParser::group))),
+                    slots -> new Condition.LeaderIs(
+                            slots.read(0, NameParser::group), slots.read(1, SelectorParser::parse))),
+            PhrasePattern.of("<group> is current", slots -> new Condition.IsCurrent(slots.read(0, NameParser::group))),
             PhrasePattern.of(
                     "<group> has <number> replicas",
-                    s -> new Condition.HasReplicas(
-                            s.read(0, NameParser::group), s.read(1, ConditionParser::parseReplicaCount))),
+                    slots -> new Condition.HasReplicas(
+                            slots.read(0, NameParser::group), slots.read(1, ConditionParser::parseReplicaCount))),
             PhrasePattern.of(
-                    "<server> holds no replica", s -> new Condition.HoldsReplicas(s.read(0, SelectorParser::parse), 0)),
+                    "<server> holds no replica",
+                    slots -> new Condition.HoldsReplicas(slots.read(0, SelectorParser::parse), 0)),
             PhrasePattern.of(
                     "<server> holds <number> replicas",
-                    s -> new Condition.HoldsReplicas(s.read(0, SelectorParser::parse), (int)
-                            Math.min(s.read(1, Numbers::parse), Integer.MAX_VALUE))),
-            PhrasePattern.of("<server> is offline", s -> new Condition.IsOffline(s.read(0, SelectorParser::parse))),
-            PhrasePattern.of("<server> is online", s -> new Condition.IsOnline(s.read(0, SelectorParser::parse))));
+                    slots -> new Condition.HoldsReplicas(slots.read(0, SelectorParser::parse), (int)
+                            Math.min(slots.read(1, Numbers::parse), Integer.MAX_VALUE))),
+            PhrasePattern.of(
+                    "<server> is offline", slots -> new Condition.IsOffline(slots.read(0, SelectorParser::parse))),
+            PhrasePattern.of(
+                    "<server> is online", slots -> new Condition.IsOnline(slots.read(0, SelectorParser::parse))));
 
     static final List<String> EXAMPLES =
             PHRASES.stream().map(PhrasePattern::example).toList();

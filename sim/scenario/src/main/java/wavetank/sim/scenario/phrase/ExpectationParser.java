@@ -30,36 +30,41 @@ public final class ExpectationParser {
     private static final List<String> EXAMPLES = new ArrayList<>();
 
     static {
-        add("no violations", s -> new Expectation.NoViolations());
+        add("no violations", slots -> new Expectation.NoViolations());
         addWithTemplate("output of last command contains: <text>", Expectation.OutputContains::new);
-        add("output of last command equals: <path>", s -> new Expectation.OutputEquals(s.text(0)));
+        add("output of last command equals: <path>", slots -> new Expectation.OutputEquals(slots.text(0)));
         addWithTemplate("command fails: <text>", text -> new Expectation.CommandFails(Optional.of(text)));
-        add("command fails", s -> new Expectation.CommandFails(Optional.empty()));
+        add("command fails", slots -> new Expectation.CommandFails(Optional.empty()));
         add(
                 "lost only in the <time> before <fault>",
-                s -> new Expectation.LostOnlyBefore(s.read(0, DurationFormat::parse), s.text(1)));
+                slots -> new Expectation.LostOnlyBefore(slots.read(0, DurationFormat::parse), slots.text(1)));
         add(
                 "new leader of <group> within: <time>",
-                s -> new Expectation.NewLeaderWithin(s.read(0, NameParser::group), s.read(1, DurationFormat::parse)));
-        add("replicas of <stream>: equal", s -> new Expectation.ReplicasEqual(s.read(0, NameParser::streamName)));
+                slots -> new Expectation.NewLeaderWithin(
+                        slots.read(0, NameParser::group), slots.read(1, DurationFormat::parse)));
+        add(
+                "replicas of <stream>: equal",
+                slots -> new Expectation.ReplicasEqual(slots.read(0, NameParser::streamName)));
         add(
                 "acked by <server> during <fault><compare>",
-                s -> new Expectation.AckedBy(
-                        s.read(0, SelectorParser::parse), s.text(1), s.read(2, ExpectationParser::parseCount)));
+                slots -> new Expectation.AckedBy(
+                        slots.read(0, SelectorParser::parse),
+                        slots.text(1),
+                        slots.read(2, ExpectationParser::parseCount)));
         add(
                 "<group> leader changed<compare>",
-                s -> new Expectation.LeaderChanges(
-                        s.read(0, NameParser::group), s.read(1, ExpectationParser::parseCount)));
+                slots -> new Expectation.LeaderChanges(
+                        slots.read(0, NameParser::group), slots.read(1, ExpectationParser::parseCount)));
         for (CountMetric metric : CountMetric.values()) {
             add(
                     metric.keyword() + "<compare>",
-                    s -> new Expectation.Count(metric, s.read(0, ExpectationParser::parseCount)));
+                    slots -> new Expectation.Count(metric, slots.read(0, ExpectationParser::parseCount)));
         }
         for (TimeMetric metric : TimeMetric.values()) {
             for (Statistic statistic : Statistic.values()) {
                 add(
                         statistic.keyword() + " " + metric.keyword() + "<limit>",
-                        s -> new Expectation.Time(statistic, metric, s.read(0, ExpectationParser::parseTime)));
+                        slots -> new Expectation.Time(statistic, metric, slots.read(0, ExpectationParser::parseTime)));
             }
         }
         PHRASES.forEach(phrase -> EXAMPLES.add(phrase.example()));

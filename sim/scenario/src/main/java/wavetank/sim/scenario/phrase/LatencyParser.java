@@ -18,53 +18,56 @@ public final class LatencyParser {
     private LatencyParser() {}
 
     public static LatencySpec parse(String text) {
-        String s = text.strip();
-        Matcher call = CALL.matcher(s);
+        String spec = text.strip();
+        Matcher call = CALL.matcher(spec);
         if (call.matches()) {
-            return parseCall(s, call);
+            return parseCall(spec, call);
         }
-        if (s.startsWith("[") && s.endsWith("]")) {
-            return parseQuantiles(List.of(s.substring(1, s.length() - 1).split(",", -1)));
+        if (spec.startsWith("[") && spec.endsWith("]")) {
+            return parseQuantiles(List.of(spec.substring(1, spec.length() - 1).split(",", -1)));
         }
-        int dots = s.indexOf("..");
-        if (dots >= 0) {
-            return parseRange(s, dots);
+        int rangeSeparatorIndex = spec.indexOf("..");
+        if (rangeSeparatorIndex >= 0) {
+            return parseRange(spec, rangeSeparatorIndex);
         }
-        if (s.indexOf('(') >= 0) {
-            boolean truncated = s.indexOf(')') < 0;
+        if (spec.indexOf('(') >= 0) {
+            boolean isUnclosed = spec.indexOf(')') < 0;
             throw new SyntaxException(
                     0,
-                    "invalid latency '" + s + "': "
-                            + (truncated ? "inside { } it must be quoted, as in '" + s + ", …)'" : EXPECTED));
+                    "invalid latency '" + spec + "': "
+                            + (isUnclosed ? "inside { } it must be quoted, as in '" + spec + ", …)'" : EXPECTED));
         }
         try {
-            return new LatencySpec.Fixed(DurationFormat.parse(s));
+            return new LatencySpec.Fixed(DurationFormat.parse(spec));
         } catch (SyntaxException e) {
-            throw new SyntaxException(0, "invalid latency '" + s + "': " + EXPECTED);
+            throw new SyntaxException(0, "invalid latency '" + spec + "': " + EXPECTED);
         }
     }
 
-    private static LatencySpec parseCall(String s, Matcher call) {
-        long a = parseDurationAt(call.start(2), call.group(2));
-        long b = parseDurationAt(call.start(3), call.group(3));
+    private static LatencySpec parseCall(String spec, Matcher call) {
+        long firstMicros = parseDurationAt(call.start(2), call.group(2));
+        long secondMicros = parseDurationAt(call.start(3), call.group(3));
         return switch (call.group(1)) {
-            case "normal" -> new LatencySpec.Normal(a, b);
+            case "normal" -> new LatencySpec.Normal(firstMicros, secondMicros);
             case "exp" -> {
-                require(b > a, s, "exp(min, mean) requires mean > min");
-                yield new LatencySpec.Exponential(a, b);
+                require(secondMicros > firstMicros, spec, "exp(min, mean) requires mean > min");
+                yield new LatencySpec.Exponential(firstMicros, secondMicros);
             }
             case "lognormal" -> {
-                require(a > 0 && b >= a, s, "lognormal(median, p99) requires p99 >= median > 0");
-                yield new LatencySpec.Lognormal(a, b);
+                require(
+                        firstMicros > 0 && secondMicros >= firstMicros,
+                        spec,
+                        "lognormal(median, p99) requires p99 >= median > 0");
+                yield new LatencySpec.Lognormal(firstMicros, secondMicros);
             }
-            default -> throw new SyntaxException(0, "invalid latency '" + s + "': " + EXPECTED);
+            default -> throw new SyntaxException(0, "invalid latency '" + spec + "': " + EXPECTED);
         };
     }
 
-    private static LatencySpec parseRange(String s, int dots) {
-        long min = parseDurationAt(0, s.substring(0, dots));
-        long max = parseDurationAt(dots + 2, s.substring(dots + 2));
-        require(min <= max, s, "the lower bound must come first");
+    private static LatencySpec parseRange(String spec, int rangeSeparatorIndex) {
+        long min = parseDurationAt(0, spec.substring(0, rangeSeparatorIndex));
+        long max = parseDurationAt(rangeSeparatorIndex + 2, spec.substring(rangeSeparatorIndex + 2));
+        require(min <= max, spec, "the lower bound must come first");
         return new LatencySpec.Uniform(min, max);
     }
 
@@ -84,9 +87,9 @@ public final class LatencyParser {
         return new LatencySpec.Quantiles(micros);
     }
 
-    private static void require(boolean valid, String text, String expected) {
+    private static void require(boolean valid, String text, String problem) {
         if (!valid) {
-            throw new SyntaxException(0, "invalid latency '" + text + "': " + expected);
+            throw new SyntaxException(0, "invalid latency '" + text + "': " + problem);
         }
     }
 

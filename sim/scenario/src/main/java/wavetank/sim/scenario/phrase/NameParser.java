@@ -47,13 +47,13 @@ public final class NameParser {
 
     /** Parses a group reference: {@code ORDERS}, {@code ORDERS > WORK} or {@code meta}. */
     public static GroupRef group(String text) {
-        int arrow = text.indexOf('>');
-        if (arrow < 0) {
+        int separatorIndex = text.indexOf('>');
+        if (separatorIndex < 0) {
             String name = text.strip();
             return name.equals("meta") ? new GroupRef.Meta() : new GroupRef.Stream(assetName("stream", name));
         }
-        String stream = text.substring(0, arrow).strip();
-        String consumer = text.substring(arrow + 1).strip();
+        String stream = text.substring(0, separatorIndex).strip();
+        String consumer = text.substring(separatorIndex + 1).strip();
         return new GroupRef.Consumer(assetName("stream", stream), assetName("consumer", consumer));
     }
 

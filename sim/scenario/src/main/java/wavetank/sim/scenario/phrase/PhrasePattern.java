@@ -45,7 +45,7 @@ final class PhrasePattern<T> {
 
     private PhrasePattern(String syntax, Function<Slots, T> factory) {
         this.example = toExample(syntax);
-        this.pattern = Pattern.compile(compile(syntax), Pattern.DOTALL);
+        this.pattern = Pattern.compile(toRegex(syntax), Pattern.DOTALL);
         this.factory = factory;
     }
 
@@ -64,7 +64,7 @@ final class PhrasePattern<T> {
         return matcher.matches() ? Optional.of(factory.apply(new Slots(matcher.toMatchResult()))) : Optional.empty();
     }
 
-    private static String compile(String syntax) {
+    private static String toRegex(String syntax) {
         StringBuilder regex = new StringBuilder("\\s*");
         Matcher slot = SLOT.matcher(syntax);
         int end = 0;
@@ -147,7 +147,7 @@ final class PhrasePattern<T> {
                 if (i == 0 || j == 0) {
                     d[i][j] = i + j;
                 } else {
-                    double substitution = d[i - 1][j - 1] + difference(a.get(i - 1), b.get(j - 1));
+                    double substitution = d[i - 1][j - 1] + substitutionCost(a.get(i - 1), b.get(j - 1));
                     d[i][j] = Math.min(substitution, Math.min(d[i - 1][j], d[i][j - 1]) + 1);
                 }
             }
@@ -155,7 +155,7 @@ final class PhrasePattern<T> {
         return d[a.size()][b.size()];
     }
 
-    private static double difference(String a, String b) {
+    private static double substitutionCost(String a, String b) {
         int distance = SpellingSuggester.editDistance(a, b);
         return 1.2 * distance / Math.max(a.length(), b.length());
     }

@@ -26,10 +26,10 @@ public final class RateParser {
                     0, "invalid rate '" + text.strip() + "': must be greater than 0 (omit the workload instead)");
         }
         long scale = BigDecimal.ONE.scaleByPowerOfTen(fraction.length()).longValueExact();
-        return new Rate(events, micros(rate.group(3)) * scale);
+        return new Rate(events, unitMicros(rate.group(3)) * scale);
     }
 
-    private static long micros(String unit) {
+    private static long unitMicros(String unit) {
         return switch (unit) {
             case "ms" -> Micros.MILLISECOND;
             case "s" -> Micros.SECOND;

@@ -57,12 +57,12 @@ public final class SelectorParser {
 
     /** Parses a selector. A single word that is not a keyword is a server name. */
     public static ServerSelector parse(String text) {
-        String s = text.strip();
-        if (s.length() > MAX_LENGTH) {
+        String stripped = text.strip();
+        if (stripped.length() > MAX_LENGTH) {
             throw new SyntaxException(0, "the selector is longer than " + MAX_LENGTH + " characters");
         }
-        if (s.startsWith("$")) {
-            return new ServerSelector.Labeled(parseLabel(s));
+        if (stripped.startsWith("$")) {
+            return new ServerSelector.Labeled(parseLabel(stripped));
         }
         for (PhrasePattern<ServerSelector> phrase : PHRASES) {
             Optional<ServerSelector> selector = phrase.match(text);
@@ -70,11 +70,13 @@ public final class SelectorParser {
                 return selector.get();
             }
         }
-        if (NameParser.isServerName(s)) {
-            return new ServerSelector.Server(s);
+        if (NameParser.isServerName(stripped)) {
+            return new ServerSelector.Server(stripped);
         }
         throw new SyntaxException(
-                0, "invalid server selector '" + s + "' (closest form: '" + PhrasePattern.nearest(s, EXAMPLES) + "')");
+                0,
+                "invalid server selector '" + stripped + "' (closest form: '"
+                        + PhrasePattern.nearest(stripped, EXAMPLES) + "')");
     }
 
     private static String parseLabel(String text) {
@@ -90,12 +92,12 @@ public final class SelectorParser {
         List<ServerSelector> members = new ArrayList<>();
         int depth = 0;
         int start = 0;
-        for (int at = 0; at <= text.length(); at++) {
-            char c = at < text.length() ? text.charAt(at) : ',';
+        for (int position = 0; position <= text.length(); position++) {
+            char c = position < text.length() ? text.charAt(position) : ',';
             depth += c == '[' ? 1 : c == ']' ? -1 : 0;
-            if (c == ',' && (depth == 0 || at == text.length())) {
-                members.add(parseMember(text, start, at));
-                start = at + 1;
+            if (c == ',' && (depth == 0 || position == text.length())) {
+                members.add(parseMember(text, start, position));
+                start = position + 1;
             }
         }
         return members;

@@ -19,20 +19,20 @@ public record TemplateParser(Predicate<String> isLabel) {
     /** Parses a string into literals and placeholders. */
     public TextTemplate parse(String text) {
         List<TextTemplate.Part> parts = new ArrayList<>();
-        int at = 0;
-        for (int open = text.indexOf("${"); open >= 0; open = text.indexOf("${", at)) {
+        int position = 0;
+        for (int open = text.indexOf("${"); open >= 0; open = text.indexOf("${", position)) {
             int close = text.indexOf('}', open);
             if (close < 0) {
                 throw new SyntaxException(open, "unterminated ${");
             }
-            if (open > at) {
-                parts.add(new TextTemplate.Literal(text.substring(at, open)));
+            if (open > position) {
+                parts.add(new TextTemplate.Literal(text.substring(position, open)));
             }
             parts.add(new TextTemplate.Placeholder(parseSelector(text, open + 2, close)));
-            at = close + 1;
+            position = close + 1;
         }
-        if (at < text.length()) {
-            parts.add(new TextTemplate.Literal(text.substring(at)));
+        if (position < text.length()) {
+            parts.add(new TextTemplate.Literal(text.substring(position)));
         }
         return new TextTemplate(text, parts);
     }

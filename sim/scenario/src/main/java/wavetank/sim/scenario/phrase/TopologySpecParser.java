@@ -21,30 +21,30 @@ public final class TopologySpecParser {
 
     /** Returns an error message if the topology has too many servers. */
     public static Optional<String> checkSize(Topology topology) {
-        int servers = topology.servers().size();
-        return servers > MAX_SERVERS
-                ? Optional.of("too many servers: " + servers + " (the maximum is " + MAX_SERVERS + ")")
+        int serverCount = topology.servers().size();
+        return serverCount > MAX_SERVERS
+                ? Optional.of("too many servers: " + serverCount + " (the maximum is " + MAX_SERVERS + ")")
                 : Optional.empty();
     }
 
     public static Topology parse(String text) {
         List<Topology.Cluster> clusters = new ArrayList<>();
-        Set<String> names = new LinkedHashSet<>();
+        Set<String> firstServerNames = new LinkedHashSet<>();
         int offset = 0;
         for (String part : text.split(",", -1)) {
-            Matcher cluster = CLUSTER.matcher(part.strip());
-            boolean valid = cluster.matches();
-            int servers = valid ? Integer.parseInt(cluster.group(2)) : 0;
-            if (!valid || servers < 1) {
+            Matcher matcher = CLUSTER.matcher(part.strip());
+            boolean valid = matcher.matches();
+            int serverCount = valid ? Integer.parseInt(matcher.group(2)) : 0;
+            if (!valid || serverCount < 1) {
                 throw new SyntaxException(
                         offset, "invalid topology '" + text + "': expected NAME:SERVERS, such as C1:5 or c1:3,c2:3");
             }
-            Topology.Cluster created = Topology.cluster(cluster.group(1), servers);
-            if (!names.add(created.servers().get(0).name())) {
+            Topology.Cluster newCluster = Topology.cluster(matcher.group(1), serverCount);
+            if (!firstServerNames.add(newCluster.servers().get(0).name())) {
                 throw new SyntaxException(
-                        offset, "invalid topology '" + text + "': duplicate cluster " + created.name());
+                        offset, "invalid topology '" + text + "': duplicate cluster " + newCluster.name());
             }
-            clusters.add(created);
+            clusters.add(newCluster);
             offset += part.length() + 1;
         }
         return new Topology(clusters);

@@ -15,7 +15,7 @@ public final class DurationFormat {
     private static final Pattern BARE_NUMBER = Pattern.compile("-?\\d+(\\.\\d+)?");
     private static final CharMatcher ZERO = CharMatcher.is('0');
     private static final BigDecimal MAX_MICROS =
-            BigDecimal.valueOf(100L * 366 * 24).multiply(micros("h"));
+            BigDecimal.valueOf(100L * 366 * 24).multiply(unitMicros("h"));
 
     private DurationFormat() {}
 
@@ -41,28 +41,28 @@ public final class DurationFormat {
         return parseUnsigned(s.startsWith("+") ? s.substring(1) : s, s);
     }
 
-    private static long parseUnsigned(String s, String text) {
-        if (BARE_NUMBER.matcher(s).matches()) {
-            throw invalid(text, "missing unit (did you mean '" + s + "s'?)");
+    private static long parseUnsigned(String unsigned, String original) {
+        if (BARE_NUMBER.matcher(unsigned).matches()) {
+            throw invalid(original, "missing unit (did you mean '" + unsigned + "s'?)");
         }
-        Matcher part = PART.matcher(s);
+        Matcher part = PART.matcher(unsigned);
         BigDecimal sum = BigDecimal.ZERO;
         BigDecimal lastUnit = null;
         int end = 0;
-        while (end < s.length() && part.find(end) && part.start() == end) {
-            BigDecimal unit = micros(part.group(2));
+        while (end < unsigned.length() && part.find(end) && part.start() == end) {
+            BigDecimal unit = unitMicros(part.group(2));
             if (lastUnit != null && unit.compareTo(lastUnit) >= 0) {
-                throw invalid(text, "units must be in descending order without repeats, as in 1m30s");
+                throw invalid(original, "units must be in descending order without repeats, as in 1m30s");
             }
             sum = sum.add(new BigDecimal(part.group(1)).multiply(unit));
             lastUnit = unit;
             end = part.end();
         }
-        if (end == 0 || end < s.length()) {
-            throw invalid(text, EXPECTED);
+        if (end == 0 || end < unsigned.length()) {
+            throw invalid(original, EXPECTED);
         }
         if (sum.compareTo(MAX_MICROS) > 0) {
-            throw invalid(text, "must not exceed 100 years");
+            throw invalid(original, "must not exceed 100 years");
         }
         return sum.setScale(0, RoundingMode.HALF_UP).longValueExact();
     }
@@ -71,7 +71,7 @@ public final class DurationFormat {
         return new SyntaxException(0, "invalid duration '" + text + "': " + reason);
     }
 
-    private static BigDecimal micros(String unit) {
+    private static BigDecimal unitMicros(String unit) {
         return BigDecimal.valueOf(
                 switch (unit) {
                     case "us", "µs", "μs" -> 1;
@@ -97,9 +97,9 @@ public final class DurationFormat {
             return micros + "µs";
         }
         if (micros < Micros.SECOND) {
-            return trimmed(micros, Micros.MILLISECOND, 3) + "ms";
+            return formatDecimal(micros, Micros.MILLISECOND, 3) + "ms";
         }
-        return hoursAndMinutes(micros) + trimmed(micros % Micros.MINUTE, Micros.SECOND, 6) + "s";
+        return hoursAndMinutes(micros) + formatDecimal(micros % Micros.MINUTE, Micros.SECOND, 6) + "s";
     }
 
     /** Formats a duration for a scenario file, in ASCII and without trailing zero units: {@code 24h}, {@code 250us}. */
@@ -115,13 +115,13 @@ public final class DurationFormat {
             return "-" + formatMillis(-micros);
         }
         long millis = micros % Micros.MINUTE / Micros.MILLISECOND;
-        return hoursAndMinutes(micros) + millis / 1000 + "." + padded(millis % 1000, 3) + "s";
+        return hoursAndMinutes(micros) + millis / 1000 + "." + zeroPad(millis % 1000, 3) + "s";
     }
 
     /** Formats a duration as seconds, truncated to milliseconds: {@code 4.862 s}. */
     public static String formatSeconds(long micros) {
         long millis = micros / Micros.MILLISECOND;
-        return millis / 1000 + "." + padded(millis % 1000, 3) + " s";
+        return millis / 1000 + "." + zeroPad(millis % 1000, 3) + " s";
     }
 
     private static String hoursAndMinutes(long micros) {
@@ -133,15 +133,15 @@ public final class DurationFormat {
         return minutes > 0 ? minutes + "m" : "";
     }
 
-    private static String trimmed(long value, long unit, int digits) {
+    private static String formatDecimal(long value, long unit, int digits) {
         long fraction = value % unit;
         if (fraction == 0) {
             return Long.toString(value / unit);
         }
-        return value / unit + "." + ZERO.trimTrailingFrom(padded(fraction, digits));
+        return value / unit + "." + ZERO.trimTrailingFrom(zeroPad(fraction, digits));
     }
 
-    private static String padded(long value, int digits) {
+    private static String zeroPad(long value, int digits) {
         return Strings.padStart(Long.toString(value), digits, '0');
     }
 }

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
  * even if it contains spaces.
  */
 public final class ShellWords {
-    private static final Pattern PLAIN = Pattern.compile("[\\p{L}\\p{N}_.,:/@%+=-]+");
+    private static final Pattern NEEDS_NO_QUOTES = Pattern.compile("[\\p{L}\\p{N}_.,:/@%+=-]+");
 
     private final String text;
     private final List<String> words = new ArrayList<>();
@@ -32,7 +32,7 @@ public final class ShellWords {
 
     /** Quotes a word if a shell would otherwise split or expand it. */
     public static String quote(String word) {
-        return PLAIN.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
+        return NEEDS_NO_QUOTES.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 
     private List<String> splitAll() {
@@ -88,10 +88,10 @@ public final class ShellWords {
         position++;
     }
 
-    private int findClosing(char quote, int from) {
-        int end = text.indexOf(quote, from);
+    private int findClosing(char delimiter, int from) {
+        int end = text.indexOf(delimiter, from);
         if (end < 0) {
-            throw new SyntaxException(position, quote == '}' ? "unterminated ${" : "unterminated single quote");
+            throw new SyntaxException(position, delimiter == '}' ? "unterminated ${" : "unterminated single quote");
         }
         return end;
     }

@@ -78,10 +78,10 @@ public final class SizeFormat {
             value /= 1024;
             unit++;
         }
-        double tenths = Math.floor(value * 10 + 0.5) / 10;
-        String number = unit > 0 && tenths < 10
-                ? String.format(Locale.ROOT, "%.1f", tenths)
-                : String.format(Locale.ROOT, "%.0f", tenths);
+        double rounded = Math.floor(value * 10 + 0.5) / 10;
+        String number = unit > 0 && rounded < 10
+                ? String.format(Locale.ROOT, "%.1f", rounded)
+                : String.format(Locale.ROOT, "%.0f", rounded);
         return number + " " + names[unit];
     }
 
@@ -97,11 +97,11 @@ public final class SizeFormat {
         return (decimal.length() < binary.length() ? decimal : binary) + "/s";
     }
 
-    private static String format(long bytes, int step, String... names) {
+    private static String format(long bytes, int base, String... names) {
         int unit = 0;
         long value = bytes;
-        while (value != 0 && value % step == 0 && unit < names.length - 1) {
-            value /= step;
+        while (value != 0 && value % base == 0 && unit < names.length - 1) {
+            value /= base;
             unit++;
         }
         return value + names[unit];

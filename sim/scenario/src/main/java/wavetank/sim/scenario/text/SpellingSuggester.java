@@ -58,9 +58,10 @@ public final class SpellingSuggester {
     }
 
     private static int cellCost(int[][] d, String a, String b, int i, int j) {
-        int replaced = d[i - 1][j - 1] + (a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1);
-        int best = Math.min(replaced, Math.min(d[i - 1][j], d[i][j - 1]) + 1);
-        boolean swapped = i > 1 && j > 1 && a.charAt(i - 1) == b.charAt(j - 2) && a.charAt(i - 2) == b.charAt(j - 1);
-        return swapped ? Math.min(best, d[i - 2][j - 2] + 1) : best;
+        int substitutionCost = d[i - 1][j - 1] + (a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1);
+        int best = Math.min(substitutionCost, Math.min(d[i - 1][j], d[i][j - 1]) + 1);
+        boolean isTransposition =
+                i > 1 && j > 1 && a.charAt(i - 1) == b.charAt(j - 2) && a.charAt(i - 2) == b.charAt(j - 1);
+        return isTransposition ? Math.min(best, d[i - 2][j - 2] + 1) : best;
     }
 }

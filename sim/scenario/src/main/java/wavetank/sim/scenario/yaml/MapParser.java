@@ -82,10 +82,10 @@ public final class MapParser<T> implements NodeParser<T> {
     private void parsePair(ParsedFields fields, YamlNode.Pair pair) {
         String name = pair.key().keyText();
         Key<?> key = keys.get(name);
-        PatternKeys patterned = patternKeys;
+        PatternKeys keyPattern = patternKeys;
         boolean matchesPattern = key == null
-                && patterned != null
-                && patterned.pattern.matcher(name).matches();
+                && keyPattern != null
+                && keyPattern.pattern.matcher(name).matches();
         if (key == null && !matchesPattern) {
             throw unknownKeyError(pair);
         }
@@ -94,8 +94,8 @@ public final class MapParser<T> implements NodeParser<T> {
         }
         if (key != null) {
             fields.parse(key, pair.key().location(), pair.value());
-        } else if (patterned != null) {
-            fields.addPatternField(pair.key(), pair.value(), patterned.parser.parse(pair.value()));
+        } else if (keyPattern != null) {
+            fields.addPatternField(pair.key(), pair.value(), keyPattern.parser.parse(pair.value()));
         }
     }
 
@@ -131,7 +131,8 @@ public final class MapParser<T> implements NodeParser<T> {
         NodeSchema map = new NodeSchema.Map(
                 List.copyOf(keys.values()),
                 Optional.ofNullable(patternKeys)
-                        .map(patterned -> new NodeSchema.PatternKeys(patterned.pattern.pattern(), patterned.parser)));
+                        .map(keyPattern ->
+                                new NodeSchema.PatternKeys(keyPattern.pattern.pattern(), keyPattern.parser)));
         return shorthandKey == null
                 ? map
                 : new NodeSchema.AnyOf(List.of(shorthandKey.parser().schema(), map));

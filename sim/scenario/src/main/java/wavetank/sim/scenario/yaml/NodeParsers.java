@@ -80,9 +80,9 @@ public final class NodeParsers {
 
     private static long parseLong(YamlNode value, long min, long max) {
         String text = value.text();
-        boolean number = INTEGER.matcher(text).matches();
-        long n = number ? Long.parseLong(text) : 0;
-        if (!number || n < min || n > max) {
+        boolean isNumber = INTEGER.matcher(text).matches();
+        long n = isNumber ? Long.parseLong(text) : 0;
+        if (!isNumber || n < min || n > max) {
             String bounds = max >= Integer.MAX_VALUE ? "of at least " + min : "from " + min + " to " + max;
             throw value.error("invalid number '" + text + "': expected an integer " + bounds);
         }
@@ -96,9 +96,9 @@ public final class NodeParsers {
 
     private static double parseDouble(YamlNode value, double min, double max) {
         String text = value.text();
-        boolean number = text.matches("[-+]?(\\d{1,15}(\\.\\d{0,15})?|\\.\\d{1,15})");
-        double d = number ? Double.parseDouble(text) : 0;
-        if (!number || d < min || d > max) {
+        boolean isNumber = text.matches("[-+]?(\\d{1,15}(\\.\\d{0,15})?|\\.\\d{1,15})");
+        double d = isNumber ? Double.parseDouble(text) : 0;
+        if (!isNumber || d < min || d > max) {
             throw value.error("invalid number '" + text + "': expected a number from " + formatBound(min) + " to "
                     + formatBound(max));
         }
@@ -137,11 +137,12 @@ public final class NodeParsers {
     private static <T> T parseChoice(String kind, Map<String, T> keywords, YamlNode value) {
         T result = keywords.get(value.text());
         if (result == null) {
-            String known = " (known: " + String.join(", ", keywords.keySet()) + ")";
-            String suggestion =
-                    keywords.size() <= 6 ? known : SpellingSuggester.didYouMean(value.text(), keywords.keySet());
-            throw value.error(
-                    "unknown " + kind + " '" + value.text() + "'" + (suggestion.isEmpty() ? known : suggestion));
+            String knownKeywordsHint = " (known: " + String.join(", ", keywords.keySet()) + ")";
+            String suggestion = keywords.size() <= 6
+                    ? knownKeywordsHint
+                    : SpellingSuggester.didYouMean(value.text(), keywords.keySet());
+            throw value.error("unknown " + kind + " '" + value.text() + "'"
+                    + (suggestion.isEmpty() ? knownKeywordsHint : suggestion));
         }
         return result;
     }
@@ -175,7 +176,7 @@ public final class NodeParsers {
     }
 
     /** Returns a parser that uses {@code map} for map nodes and {@code other} for all other nodes. */
-    public static <T> NodeParser<T> mapOr(NodeParser<T> map, NodeParser<T> other) {
+    public static <T> NodeParser<T> mapNodeOrElse(NodeParser<T> map, NodeParser<T> other) {
         return of(
                 value -> value.isMap() ? map.parse(value) : other.parse(value),
                 new NodeSchema.AnyOf(List.of(other.schema(), map.schema())));

@@ -37,7 +37,7 @@ public final class ParseContext {
     private final Map<NameKind, Map<String, SourceLocation>> names = new EnumMap<>(NameKind.class);
     private final Set<String> labels = new LinkedHashSet<>();
     private final List<Span> entrySpans = new ArrayList<>();
-    private String firstAccount = "";
+    private String defaultAccount = "";
     private Optional<ClusterDefinition> clusterDefinition = Optional.empty();
     private final List<PendingCheck> pendingChecks = new ArrayList<>();
 
@@ -77,12 +77,12 @@ public final class ParseContext {
     }
 
     /** Returns the default account for streams and workloads. */
-    public String firstAccount() {
-        return firstAccount;
+    public String defaultAccount() {
+        return defaultAccount;
     }
 
-    public void setFirstAccount(String name) {
-        firstAccount = name;
+    public void setDefaultAccount(String name) {
+        defaultAccount = name;
     }
 
     /** Returns the servers and accounts if they come from configuration files rather than from the scenario. */
@@ -136,18 +136,18 @@ public final class ParseContext {
 
     /** Returns the error message for an undeclared name. */
     public String unknownNameMessage(NameKind kind, String name) {
-        Collection<String> known = declared(kind);
-        String suggestion = SpellingSuggester.didYouMean(name, known);
+        Collection<String> knownNames = declared(kind);
+        String suggestion = SpellingSuggester.didYouMean(name, knownNames);
         return "unknown " + kind.keyword() + " '" + name + "'"
-                + (suggestion.isEmpty() ? formatKnownNames(kind, known) : suggestion);
+                + (suggestion.isEmpty() ? formatKnownNames(kind, knownNames) : suggestion);
     }
 
-    private static String formatKnownNames(NameKind kind, Collection<String> known) {
-        if (known.isEmpty()) {
+    private static String formatKnownNames(NameKind kind, Collection<String> knownNames) {
+        if (knownNames.isEmpty()) {
             return " (the file has no " + kind.keyword() + ")";
         }
-        String listed = String.join(", ", known.stream().limit(8).toList());
-        return " (known: " + listed + (known.size() > 8 ? ", …" : "") + ")";
+        String listed = String.join(", ", knownNames.stream().limit(8).toList());
+        return " (known: " + listed + (knownNames.size() > 8 ? ", …" : "") + ")";
     }
 
     /** Registers a check to run after the whole file has been parsed. */

@@ -108,26 +108,26 @@ public final class YamlNode {
         if (node instanceof ScalarNode scalar
                 && offset > 0
                 && offset <= scalar.getValue().length()) {
-            int quote = scalar.getScalarStyle() == ScalarStyle.PLAIN ? 0 : 1;
-            if (isVerbatim(scalar.getValue(), quote)) {
+            int quoteWidth = scalar.getScalarStyle() == ScalarStyle.PLAIN ? 0 : 1;
+            if (isVerbatim(scalar.getValue(), quoteWidth)) {
                 int characters = scalar.getValue().codePointCount(0, offset);
-                return new SourceLocation(location().line(), location().column() + quote + characters);
+                return new SourceLocation(location().line(), location().column() + quoteWidth + characters);
             }
         }
         return location();
     }
 
-    private boolean isVerbatim(String value, int quote) {
+    private boolean isVerbatim(String value, int quoteWidth) {
         Optional<Mark> start = node.getStartMark();
         if (start.isEmpty()) {
             return false;
         }
         String line = context.line(start.get().getLine() + 1);
         int column = start.get().getColumn();
-        if (column + quote > line.codePointCount(0, line.length())) {
+        if (column + quoteWidth > line.codePointCount(0, line.length())) {
             return false;
         }
-        return line.startsWith(value, line.offsetByCodePoints(0, column + quote));
+        return line.startsWith(value, line.offsetByCodePoints(0, column + quoteWidth));
     }
 
     /** Returns the location of the first occurrence of a name in the scalar's text. */
@@ -156,18 +156,18 @@ public final class YamlNode {
 
     private Map<String, Pair> byKey() {
         Map<String, Pair> pairs = new LinkedHashMap<>();
-        List<YamlNode> merged = new ArrayList<>();
+        List<YamlNode> mergedMaps = new ArrayList<>();
         for (NodeTuple tuple : ((MappingNode) node).getValue()) {
             YamlNode key = new YamlNode(tuple.getKeyNode(), context);
             YamlNode value = new YamlNode(tuple.getValueNode(), context);
             if (key.isMergeKey()) {
-                merged.addAll(value.isList() ? value.list() : List.of(value));
+                mergedMaps.addAll(value.isList() ? value.list() : List.of(value));
             } else if (pairs.put(key.keyText(), new Pair(key, value)) != null) {
                 throw key.error("duplicate key '" + key.keyText() + "'");
             }
         }
-        for (YamlNode from : merged) {
-            for (Pair pair : from.pairs()) {
+        for (YamlNode mergedMap : mergedMaps) {
+            for (Pair pair : mergedMap.pairs()) {
                 pairs.putIfAbsent(pair.key().keyText(), pair);
             }
         }

@@ -100,14 +100,14 @@ public final class YamlReader {
     private void checkCharacters() {
         int line = 1;
         int column = 1;
-        for (int at = 0; at < text.length(); at += Character.charCount(text.codePointAt(at))) {
-            int c = text.codePointAt(at);
+        for (int offset = 0; offset < text.length(); offset += Character.charCount(text.codePointAt(offset))) {
+            int c = text.codePointAt(offset);
             if (!isPrintable(c)) {
                 String hex = String.format(Locale.ROOT, "U+%04X", c);
                 throw context.error(
                         new SourceLocation(line, column), "invalid YAML: the character " + hex + " is not printable");
             }
-            boolean newLine = c == '\n' || (c == '\r' && !text.startsWith("\n", at + 1));
+            boolean newLine = c == '\n' || (c == '\r' && !text.startsWith("\n", offset + 1));
             line += newLine ? 1 : 0;
             column = newLine ? 1 : column + 1;
         }

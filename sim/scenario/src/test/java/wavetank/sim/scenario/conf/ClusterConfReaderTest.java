@@ -18,7 +18,7 @@ import wavetank.sim.scenario.topology.ServerConfig;
 import wavetank.sim.scenario.topology.Topology;
 
 final class ClusterConfReaderTest {
-    private static final String CLUSTERED =
+    private static final String CLUSTER_SETTINGS =
             "jetstream { max_mem: 1GB, max_file: 1GB }\ncluster { name: C1, port: 6222 }\n";
 
     static Stream<ConfSamples.Sample> samples() {
@@ -33,7 +33,7 @@ final class ClusterConfReaderTest {
     @MethodSource("samples")
     void acceptsWhatNatsServerAccepts(ConfSamples.Sample sample) {
         String problem = ConfSamples.validate(sample.text());
-        assertThat(problem.isEmpty() || ConfSamples.isExtraCheck(problem))
+        assertThat(problem.isEmpty() || ConfSamples.isWavetankOnlyError(problem))
                 .as(problem)
                 .isEqualTo(sample.valid());
     }
@@ -77,7 +77,7 @@ final class ClusterConfReaderTest {
     @Test
     void keepsConfiguredPortsOnlyIfDistinct() {
         InMemoryConfEnvironment environment = new InMemoryConfEnvironment()
-                .withFile("n1.conf", "server_name: n1\nlisten: \"0.0.0.0:4300\"\nhttp: 8300\n" + CLUSTERED);
+                .withFile("n1.conf", "server_name: n1\nlisten: \"0.0.0.0:4300\"\nhttp: 8300\n" + CLUSTER_SETTINGS);
         Topology result =
                 environment.readCluster("n1.conf", "n1.conf --name n2 -p 4301").topology();
         assertThat(result.servers())
@@ -90,7 +90,7 @@ final class ClusterConfReaderTest {
     @Test
     void serversMayShareAFile() {
         InMemoryConfEnvironment environment = new InMemoryConfEnvironment()
-                .withFile("nats.conf", "server_name: $SERVER_NAME\n" + CLUSTERED)
+                .withFile("nats.conf", "server_name: $SERVER_NAME\n" + CLUSTER_SETTINGS)
                 .withVariable("SERVER_NAME", "n1");
         ClusterDefinition result =
                 environment.readCluster("nats.conf", "SERVER_NAME=n2 nats.conf", "nats.conf --name n3");
@@ -103,9 +103,9 @@ final class ClusterConfReaderTest {
     }
 
     @Test
-    void accountsComeWithTheirUsersAndLimits() {
+    void readsAccountsWithTheirUsersAndLimits() {
         ClusterDefinition result = new InMemoryConfEnvironment()
-                .withFile("n1.conf", "server_name: n1\n" + CLUSTERED + "include users/accounts.conf\n")
+                .withFile("n1.conf", "server_name: n1\n" + CLUSTER_SETTINGS + "include users/accounts.conf\n")
                 .withFile(
                         "users/accounts.conf",
                         """
@@ -129,10 +129,10 @@ final class ClusterConfReaderTest {
 
     @Test
     void warnsOnceAboutEachUnsupportedKey() {
-        String rest = CLUSTERED + "leafnodes { port: 7422 }\ndebug: true\ntls { cert_file: x }\n";
+        String commonSettings = CLUSTER_SETTINGS + "leafnodes { port: 7422 }\ndebug: true\ntls { cert_file: x }\n";
         ClusterDefinition result = new InMemoryConfEnvironment()
-                .withFile("n1.conf", "server_name: n1\n" + rest)
-                .withFile("n2.conf", "server_name: n2\n" + rest)
+                .withFile("n1.conf", "server_name: n1\n" + commonSettings)
+                .withFile("n2.conf", "server_name: n2\n" + commonSettings)
                 .readCluster("n1.conf", "n2.conf");
         assertThat(result.warnings())
                 .containsExactly(
@@ -160,7 +160,7 @@ final class ClusterConfReaderTest {
 
     @Test
     void warnsThatAnUnquotedDurationIsANumber() {
-        String text = "server_name: n1\nping_interval: 2m\n" + CLUSTERED;
+        String text = "server_name: n1\nping_interval: 2m\n" + CLUSTER_SETTINGS;
         assertThat(new InMemoryConfEnvironment()
                         .withFile("n1.conf", text)
                         .readAsTwoServers("n1.conf")

@@ -27,7 +27,7 @@ final class ConfFuzzTest {
     Arbitrary<String> mutatedFiles() {
         List<String> files =
                 ConfSamples.all().stream().map(ConfSamples.Sample::text).toList();
-        Arbitrary<String> piece = Arbitraries.oneOf(
+        Arbitrary<String> fragment = Arbitraries.oneOf(
                 Arbitraries.of(
                         "",
                         " ",
@@ -67,9 +67,9 @@ final class ConfFuzzTest {
                         Arbitraries.of(files),
                         Arbitraries.integers().between(0, 10_000),
                         Arbitraries.integers().between(0, 12),
-                        piece)
-                .as((file, at, length, text) -> {
-                    int start = at % (file.length() + 1);
+                        fragment)
+                .as((file, offset, length, text) -> {
+                    int start = offset % (file.length() + 1);
                     return file.substring(0, start) + text + file.substring(Math.min(file.length(), start + length));
                 });
     }

@@ -19,7 +19,7 @@ final class ConfSamples {
     }
 
     /** Fragments of the errors that wavetank reports but {@code nats-server -t} does not. */
-    private static final List<String> EXTRA_CHECKS = List.of(
+    private static final List<String> WAVETANK_ONLY_ERRORS = List.of(
             "missing 'server_name'",
             "the cluster has no 'name'",
             "must match the cluster name",
@@ -43,12 +43,12 @@ final class ConfSamples {
         List<Sample> all = new ArrayList<>();
         for (String part : resource("samples.txt").split("(?m)^=== ", -1)) {
             if (!part.isEmpty()) {
-                int line = part.indexOf('\n');
-                String header = part.substring(0, line);
+                int headerEnd = part.indexOf('\n');
+                String header = part.substring(0, headerEnd);
                 all.add(new Sample(
                         header.substring(header.indexOf(' ') + 1),
                         header.startsWith("valid"),
-                        part.substring(line + 1)));
+                        part.substring(headerEnd + 1)));
             }
         }
         return all;
@@ -72,7 +72,7 @@ final class ConfSamples {
         }
     }
 
-    static boolean isExtraCheck(String problem) {
-        return EXTRA_CHECKS.stream().anyMatch(problem::contains);
+    static boolean isWavetankOnlyError(String problem) {
+        return WAVETANK_ONLY_ERRORS.stream().anyMatch(problem::contains);
     }
 }

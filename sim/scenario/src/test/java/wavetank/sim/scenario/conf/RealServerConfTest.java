@@ -85,10 +85,10 @@ final class RealServerConfTest {
         List<String> differences = new ArrayList<>();
         for (int i = 0; i < Integer.getInteger("conf.changes", 200); i++) {
             String text = mutate(examples.get(random.nextInt(examples.size())), random);
-            String ours = ConfSamples.validate(text);
-            String theirs = validateWithServer(server.get(), text);
-            if (ours.isEmpty() != theirs.isEmpty() && !ConfSamples.isExtraCheck(ours)) {
-                differences.add("=== wavetank: " + ours + " | nats-server: " + theirs + "\n" + text);
+            String wavetankError = ConfSamples.validate(text);
+            String serverError = validateWithServer(server.get(), text);
+            if (wavetankError.isEmpty() != serverError.isEmpty() && !ConfSamples.isWavetankOnlyError(wavetankError)) {
+                differences.add("=== wavetank: " + wavetankError + " | nats-server: " + serverError + "\n" + text);
             }
         }
         assertThat(differences).isEmpty();
@@ -97,10 +97,11 @@ final class RealServerConfTest {
     private static String mutate(String text, Random random) {
         String mutated = text;
         for (int i = random.nextInt(3); i >= 0; i--) {
-            int at = random.nextInt(mutated.length() + 1);
-            int end = Math.min(mutated.length(), at + random.nextInt(4));
-            mutated =
-                    mutated.substring(0, at) + FRAGMENTS.get(random.nextInt(FRAGMENTS.size())) + mutated.substring(end);
+            int start = random.nextInt(mutated.length() + 1);
+            int end = Math.min(mutated.length(), start + random.nextInt(4));
+            mutated = mutated.substring(0, start)
+                    + FRAGMENTS.get(random.nextInt(FRAGMENTS.size()))
+                    + mutated.substring(end);
         }
         return mutated;
     }

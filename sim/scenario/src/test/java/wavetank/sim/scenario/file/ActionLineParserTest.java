@@ -22,9 +22,9 @@ class ActionLineParserTest {
     }
 
     private static TimelineEntry parseLine(String line) {
-        ActionLineParser.KnownAssets known =
+        ActionLineParser.KnownAssets knownAssets =
                 new ActionLineParser.KnownAssets(List.of("ORDERS"), List.of("ORDERS > NEW"));
-        return ActionLineParser.parse("typed", 1, line, scenario(), known).entry();
+        return ActionLineParser.parse("typed", 1, line, scenario(), knownAssets).entry();
     }
 
     private static TimelineEntry parseInFile(String entry) {

@@ -28,7 +28,7 @@ import wavetank.sim.scenario.yaml.Key;
 
 /** Parses a scenario that uses every feature of the format. */
 final class FullScenarioTest {
-    private static final Scenario ALL =
+    private static final Scenario SCENARIO =
             ScenarioReader.read("everything.yaml", ScenarioResources.text("everything.yaml"));
 
     @Test
@@ -43,7 +43,7 @@ final class FullScenarioTest {
                 kinds.add(type);
             }
         }
-        Set<Class<?>> parsed = ALL.timeline().stream()
+        Set<Class<?>> parsed = SCENARIO.timeline().stream()
                 .flatMap(entry -> entry.action().stream())
                 .map(Object::getClass)
                 .collect(Collectors.toSet());
@@ -54,7 +54,7 @@ final class FullScenarioTest {
     @Test
     void actionKindsMatchTheirKeys() {
         List<String> keywords = ActionParser.ALL.stream().map(Key::name).toList();
-        assertThat(ALL.timeline().stream()
+        assertThat(SCENARIO.timeline().stream()
                         .flatMap(entry -> entry.action().stream())
                         .map(Action::kind)
                         .distinct())
@@ -63,21 +63,22 @@ final class FullScenarioTest {
 
     @Test
     void parsesNamesSeedsAndEpoch() {
-        assertThat(ALL.topology().serverNames()).containsExactly("n1-east", "n2-east", "n3-east", "w1", "w2", "w3");
-        assertThat(ALL.seeds().stream()).containsExactly(7L, 1L, 2L, 3L);
-        assertThat(ALL.epoch()).isEqualTo(Instant.parse("2026-03-01T11:00:00Z"));
-        assertThat(ALL.config().sync()).contains(ServerConfig.Sync.ALWAYS);
-        assertThat(ALL.accounts()).extracting("name").containsExactly("BILLING", "APP", "$SYS");
+        assertThat(SCENARIO.topology().serverNames())
+                .containsExactly("n1-east", "n2-east", "n3-east", "w1", "w2", "w3");
+        assertThat(SCENARIO.seeds().stream()).containsExactly(7L, 1L, 2L, 3L);
+        assertThat(SCENARIO.epoch()).isEqualTo(Instant.parse("2026-03-01T11:00:00Z"));
+        assertThat(SCENARIO.config().sync()).contains(ServerConfig.Sync.ALWAYS);
+        assertThat(SCENARIO.accounts()).extracting("name").containsExactly("BILLING", "APP", "$SYS");
     }
 
     @Test
     void parsesStreamsIntoApiConfigs() {
-        StreamSpec orders = ALL.streams().get(0);
+        StreamSpec orders = SCENARIO.streams().get(0);
         assertThat(orders.account()).isEqualTo("APP");
         assertThat(orders.config().maxAgeNanos()).isEqualTo(24L * 3600 * 1_000_000_000);
         assertThat(orders.config().discard()).isEqualTo(Discard.NEW);
         assertThat(orders.messages()).contains(new StreamSpec.Preload(1385, 9 * 1024));
-        assertThat(ALL.streams().get(1).account()).isEqualTo("BILLING");
+        assertThat(SCENARIO.streams().get(1).account()).isEqualTo("BILLING");
 
         ConsumerSpec work = orders.consumers().get(0);
         assertThat(work.config().durableName()).isEqualTo("WORK");
@@ -89,8 +90,8 @@ final class FullScenarioTest {
 
     @Test
     void theMostSpecificLinkRuleWins() {
-        LinkRule forward = ALL.network().between("n1-east", "n2-east", true);
-        LinkRule reverse = ALL.network().between("n2-east", "n1-east", true);
+        LinkRule forward = SCENARIO.network().between("n1-east", "n2-east", true);
+        LinkRule reverse = SCENARIO.network().between("n2-east", "n1-east", true);
         assertThat(forward.loss()).hasValue(0.5);
         assertThat(reverse.loss()).hasValue(0.01);
         assertThat(forward.latency()).isEqualTo(reverse.latency());
@@ -98,14 +99,14 @@ final class FullScenarioTest {
 
     @Test
     void workloadsHaveNames() {
-        assertThat(ALL.workloads())
+        assertThat(SCENARIO.workloads())
                 .extracting(WorkloadSpec::name)
                 .containsExactly("load", "readers", "get", "purge", "delete messages");
     }
 
     @Test
-    void aBodyBecomesJsonAndKeepsItsSelectors() {
-        List<Action.Api> requests = ALL.timeline().stream()
+    void requestBodyIsConvertedToJsonAndKeepsItsPlaceholders() {
+        List<Action.Api> requests = SCENARIO.timeline().stream()
                 .map(TimelineEntry::action)
                 .flatMap(action -> action.stream())
                 .filter(Action.Api.class::isInstance)
@@ -117,8 +118,8 @@ final class FullScenarioTest {
     }
 
     @Test
-    void anomaliesMayBeBounded() {
-        assertThat(ALL.allow().get(0).count()).contains(NumericComparison.of(Operator.AT_MOST, 5_000));
+    void parsesLimitOnAllowedAnomalies() {
+        assertThat(SCENARIO.allow().get(0).count()).contains(NumericComparison.of(Operator.AT_MOST, 5_000));
     }
 
     @Test

@@ -129,7 +129,7 @@ final class ScenarioFormatPageTest {
             case "network actions" -> List.copyOf(NetworkActionParser.ALL);
             case "process actions" -> List.copyOf(ActionParser.PROCESS_ACTIONS);
             case "disk actions" -> List.copyOf(DiskActionParser.ALL);
-            case "operations" -> List.copyOf(OperationParser.ALL);
+            case "operations" -> List.copyOf(OperatorActionParser.ALL);
             default -> keysAt(table);
         };
     }

@@ -15,9 +15,9 @@ import wavetank.sim.scenario.ScenarioException;
 
 /** Checks that any input yields either a scenario or an error with a valid location. */
 final class ScenarioFuzzTest {
-    private record Edit(int at, int length, String text) {
+    private record Edit(int offset, int length, String text) {
         String applyTo(String file) {
-            int start = Math.floorMod(at, file.length() + 1);
+            int start = Math.floorMod(offset, file.length() + 1);
             int end = Math.min(file.length(), start + length);
             return file.substring(0, start) + text + file.substring(end);
         }
@@ -99,7 +99,7 @@ final class ScenarioFuzzTest {
         List<String> files = ScenarioResources.examples().stream()
                 .map(ScenarioResources::text)
                 .toList();
-        Arbitrary<String> piece = Arbitraries.oneOf(
+        Arbitrary<String> fragment = Arbitraries.oneOf(
                 Arbitraries.of(
                         "", " ", "\n", ":", ": ", "[", "]", "{", "}", ",", "'", "\"", "-", "- ", "  ", ">", "$", "${",
                         "}", "all", "n9", "kill", "at", "5s", "~", "0", "-1", "ORDERS", " and ", "é", "😀", "\t",
@@ -108,7 +108,7 @@ final class ScenarioFuzzTest {
         Arbitrary<Edit> edit = Combinators.combine(
                         Arbitraries.integers().between(0, 100_000),
                         Arbitraries.integers().between(0, 12),
-                        piece)
+                        fragment)
                 .as(Edit::new);
         return Combinators.combine(
                         Arbitraries.of(files), edit.list().ofMinSize(1).ofMaxSize(3))

@@ -71,12 +71,12 @@ final class ScenarioWriterTest {
 
     private static final CommentSource COMMENTS = new CommentSource() {
         @Override
-        public List<String> above(String key) {
+        public List<String> commentsAbove(String key) {
             return List.of("About: " + key, "'");
         }
 
         @Override
-        public String inline(String item) {
+        public String inlineComment(String item) {
             return "\"" + item + "\n}";
         }
     };

@@ -30,7 +30,7 @@ final class TopologyWriterTest {
     }
 
     @Test
-    void serversOfATopologyKeepTheirNames() {
+    void writesDefaultServersAsACount() {
         Scenario scenario = Scenario.builder("c1:2,c2:3", TopologySpecParser.parse("c1:2,c2:3"))
                 .build();
         String text = TopologyWriter.format(scenario);

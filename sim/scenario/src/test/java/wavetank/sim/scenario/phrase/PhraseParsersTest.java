@@ -146,7 +146,7 @@ final class PhraseParsersTest {
     }
 
     @Test
-    void aBareWordInBracesIsALabelOrAServer() {
+    void bareWordInPlaceholderIsALabelOrAServerName() {
         assertThat(TEMPLATES.parse("${victim}-${n1}").expand(s -> "<" + s.text() + ">"))
                 .isEqualTo("<$victim>-<n1>");
     }

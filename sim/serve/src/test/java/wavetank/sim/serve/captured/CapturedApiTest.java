@@ -20,46 +20,51 @@ import wavetank.sim.run.captured.JsonDiff;
  * {@code exchanges/FOLDER.txt} (see {@link ExchangeReplay}).
  */
 final class CapturedApiTest {
-    private static final double MIN_EQUAL_PERCENT = 99;
+    private static final double MIN_MATCHING_PERCENT = 99;
 
     static final Map<String, Long> SEEDS = seeds();
 
     @Test
     void responsesMatchFieldByField() {
-        List<KnownDifference> known = loadKnownDifferences();
-        List<String> unknown = new ArrayList<>();
-        int fields = 0;
-        int different = 0;
+        List<KnownDifference> knownDifferences = loadKnownDifferences();
+        List<String> undocumented = new ArrayList<>();
+        int fieldCount = 0;
+        int differenceCount = 0;
         for (Map.Entry<String, Long> entry : SEEDS.entrySet()) {
-            ExchangeReplay session = ExchangeReplay.replay(entry.getKey(), entry.getValue());
-            JsonDiff diff = session.differences();
-            fields += diff.fieldCount();
-            different += diff.differences().size();
-            print(entry.getKey(), session, diff.fieldCount(), diff.differences().size());
+            ExchangeReplay replay = ExchangeReplay.replay(entry.getKey(), entry.getValue());
+            JsonDiff diff = replay.differences();
+            fieldCount += diff.fieldCount();
+            differenceCount += diff.differences().size();
+            print(entry.getKey(), replay, diff.fieldCount(), diff.differences().size());
             for (String difference : diff.differences()) {
                 String text = entry.getKey().substring(0, 2) + "/" + difference;
-                if (known.stream().noneMatch(k -> k.covers(text))) {
-                    unknown.add(text);
+                if (knownDifferences.stream().noneMatch(k -> k.covers(text))) {
+                    undocumented.add(text);
                 }
             }
         }
         System.out.printf(
-                "all: %d of %d fields differ, %.2f %% equal%n", different, fields, equalPercent(fields, different));
-        assertThat(unknown).as("undocumented differences").isEmpty();
-        assertThat(known.stream().filter(k -> !k.used).map(k -> k.pattern))
+                "all: %d of %d fields differ, %.2f %% equal%n",
+                differenceCount, fieldCount, matchingPercent(fieldCount, differenceCount));
+        assertThat(undocumented).as("undocumented differences").isEmpty();
+        assertThat(knownDifferences.stream().filter(k -> !k.used).map(k -> k.pattern))
                 .as("documented differences that did not occur")
                 .isEmpty();
-        assertThat(equalPercent(fields, different)).isGreaterThanOrEqualTo(MIN_EQUAL_PERCENT);
+        assertThat(matchingPercent(fieldCount, differenceCount)).isGreaterThanOrEqualTo(MIN_MATCHING_PERCENT);
     }
 
-    private static void print(String folder, ExchangeReplay session, int fields, int different) {
+    private static void print(String folder, ExchangeReplay replay, int fieldCount, int differenceCount) {
         System.out.printf(
                 "%-40s %4d exchanges, %6d fields, %4d different, %.2f %% equal%n",
-                folder, session.exchangeCount(), fields, different, equalPercent(fields, different));
+                folder,
+                replay.exchangeCount(),
+                fieldCount,
+                differenceCount,
+                matchingPercent(fieldCount, differenceCount));
     }
 
-    private static double equalPercent(int fields, int different) {
-        return 100.0 * (fields - different) / fields;
+    private static double matchingPercent(int fieldCount, int differenceCount) {
+        return 100.0 * (fieldCount - differenceCount) / fieldCount;
     }
 
     private static Map<String, Long> seeds() {

@@ -52,10 +52,10 @@ final class CapturedRealCliTest {
      */
     private static final int MAX_DIFFERING_COMMANDS = 15;
 
-    private static final Pattern JSON = Pattern.compile("\\{|\\[\\s*[]\\[{\"]");
+    private static final Pattern JSON_START = Pattern.compile("\\{|\\[\\s*[]\\[{\"]");
 
     /** Matches a message dump, which is compared as text rather than as JSON. */
-    private static final Pattern DUMP = Pattern.compile("\\{\"Subject\"");
+    private static final Pattern MESSAGE_DUMP = Pattern.compile("\\{\"Subject\"");
 
     /**
      * Maps each capture plan (a list of CLI commands in {@code sim/conformance/natscli}) to the folder of its captures.
@@ -84,7 +84,7 @@ final class CapturedRealCliTest {
     private static final int PARALLEL_SESSIONS = 6;
 
     /** Maximum number of retries of an interactive command. A busy machine can lose a keystroke. */
-    private static final int MAX_ATTEMPTS = 4;
+    private static final int MAX_RETRIES = 4;
 
     /** An exit status above this value encodes a signal. The captures record 0 in that case. */
     private static final int SIGNAL_EXIT_BASE = 128;
@@ -95,8 +95,8 @@ final class CapturedRealCliTest {
 
     /** A command whose output differs from the capture. */
     private record Mismatch(String capture, List<String> lines) {
-        boolean isKnown(List<Pattern> known) {
-            return lines.stream().allMatch(line -> known.stream()
+        boolean isKnown(List<Pattern> knownDifferences) {
+            return lines.stream().allMatch(line -> knownDifferences.stream()
                     .anyMatch(pattern -> pattern.matcher(capture + " " + line).find()));
         }
 
@@ -112,12 +112,12 @@ final class CapturedRealCliTest {
         private final Map<String, CommandCapture> captures;
 
         /** The captures of commands that prompt for input, by capture name. */
-        private final Map<String, PromptCapture> sessions = PromptCapture.all().stream()
+        private final Map<String, PromptCapture> promptCaptures = PromptCapture.all().stream()
                 .collect(Collectors.toMap(session -> session.capture().name(), session -> session));
 
         private final List<Mismatch> differences = new ArrayList<>();
-        private int equal;
-        private int notCompared;
+        private int matchCount;
+        private int skippedCount;
 
         /** Whether the simulated cluster has diverged from the captured one. */
         private boolean diverged;
@@ -142,12 +142,12 @@ final class CapturedRealCliTest {
         public void run(String name, String user, ServedRun served, SimServer server) {
             CommandCapture capture = Objects.requireNonNull(captures.get(name));
             ProcessBuilder command = cli.command(served.url(server.index()), user, capture.args());
-            PromptCapture session = sessions.get(name);
+            PromptCapture session = promptCaptures.get(name);
             if (session != null) {
                 wrapInTerminal(command, capture.columns());
                 TerminalEmulator terminal = new TerminalEmulator(session, capture.columns());
                 RealNatsCli.Result result = served.run(command, terminal);
-                for (int i = 0; i < MAX_ATTEMPTS && terminal.hasLostKey(); i++) {
+                for (int i = 0; i < MAX_RETRIES && terminal.hasLostKey(); i++) {
                     terminal = new TerminalEmulator(session, capture.columns());
                     result = served.run(command, terminal);
                 }
@@ -184,12 +184,12 @@ final class CapturedRealCliTest {
 
         private void compareOutput(CommandCapture capture, int exit, String expected, String text) {
             if (diverged) {
-                notCompared++;
+                skippedCount++;
                 return;
             }
             List<String> found = differences(capture, exit, expected, text);
             if (found.isEmpty()) {
-                equal++;
+                matchCount++;
             } else {
                 differences.add(new Mismatch(capture.name(), found));
             }
@@ -208,7 +208,8 @@ final class CapturedRealCliTest {
             if (exit != capture.exit()) {
                 found.add("exit status " + exit + " instead of " + capture.exit());
             }
-            if (JSON.matcher(expected).lookingAt() && !DUMP.matcher(expected).lookingAt()) {
+            if (JSON_START.matcher(expected).lookingAt()
+                    && !MESSAGE_DUMP.matcher(expected).lookingAt()) {
                 found.addAll(fieldDifferences(expected, text));
                 return found;
             }
@@ -219,8 +220,8 @@ final class CapturedRealCliTest {
                 actual = OutputMasks.maskPlacement(actual);
             }
             if (!lines.equals(actual)) {
-                missing(lines, actual).forEach(line -> found.add("- " + line));
-                missing(actual, lines).forEach(line -> found.add("+ " + line));
+                linesNotIn(lines, actual).forEach(line -> found.add("- " + line));
+                linesNotIn(actual, lines).forEach(line -> found.add("+ " + line));
                 if (found.isEmpty()) {
                     found.add("lines are in a different order");
                 }
@@ -228,7 +229,7 @@ final class CapturedRealCliTest {
             return found;
         }
 
-        private static List<String> missing(List<String> lines, List<String> others) {
+        private static List<String> linesNotIn(List<String> lines, List<String> others) {
             List<String> missing = new ArrayList<>(lines);
             others.forEach(missing::remove);
             return missing;
@@ -252,31 +253,31 @@ final class CapturedRealCliTest {
         Map<String, CommandCapture> captures = CommandCapture.all().stream()
                 .filter(capture -> capture.style() == CliStyle.MODERN)
                 .collect(Collectors.toMap(CommandCapture::name, capture -> capture, (one, other) -> one, TreeMap::new));
-        List<Pattern> known = RunResources.resource("exchanges/real-cli.txt")
+        List<Pattern> knownDifferences = RunResources.resource("exchanges/real-cli.txt")
                 .lines()
                 .filter(line -> !line.isBlank() && !line.startsWith("#"))
                 .map(Pattern::compile)
                 .toList();
-        int equal = 0;
-        int notCompared = 0;
-        List<Mismatch> explained = new ArrayList<>();
-        List<Mismatch> different = new ArrayList<>();
+        int matchCount = 0;
+        int skippedCount = 0;
+        List<Mismatch> knownMismatches = new ArrayList<>();
+        List<Mismatch> unknownMismatches = new ArrayList<>();
         for (CliRunner runner : replayAll(cli.get(), captures)) {
-            equal += runner.equal;
-            notCompared += runner.notCompared;
+            matchCount += runner.matchCount;
+            skippedCount += runner.skippedCount;
             for (Mismatch item : runner.differences) {
-                (item.isKnown(known) ? explained : different).add(item);
+                (item.isKnown(knownDifferences) ? knownMismatches : unknownMismatches).add(item);
             }
         }
-        different.forEach(System.out::println);
+        unknownMismatches.forEach(System.out::println);
         if (!FOLDER_FILTER.isEmpty()) {
-            explained.forEach(item -> System.out.println("known: " + item));
+            knownMismatches.forEach(item -> System.out.println("known: " + item));
         }
         System.out.printf(
                 "real CLI against simulated servers: %d commands match the capture, %d differ for a known reason, %d differ, %d not compared%n",
-                equal, explained.size(), different.size(), notCompared);
-        assertThat(equal).isGreaterThanOrEqualTo(FOLDER_FILTER.isEmpty() ? MIN_MATCHING_COMMANDS : 1);
-        assertThat(different).hasSizeLessThanOrEqualTo(MAX_DIFFERING_COMMANDS);
+                matchCount, knownMismatches.size(), unknownMismatches.size(), skippedCount);
+        assertThat(matchCount).isGreaterThanOrEqualTo(FOLDER_FILTER.isEmpty() ? MIN_MATCHING_COMMANDS : 1);
+        assertThat(unknownMismatches).hasSizeLessThanOrEqualTo(MAX_DIFFERING_COMMANDS);
     }
 
     private static List<CliRunner> replayAll(RealNatsCli cli, Map<String, CommandCapture> captures)

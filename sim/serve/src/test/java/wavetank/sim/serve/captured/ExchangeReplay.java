@@ -52,14 +52,14 @@ final class ExchangeReplay {
      */
     private static final long AGE_AT_START = 62_300 * MILLISECOND;
 
-    private static final long SETUP_AT = 61 * SECOND;
+    private static final long SETUP_TIME = 61 * SECOND;
     private static final long RESPONSE_TIMEOUT = 5 * SECOND;
 
     /** Time allowed for a server to catch up so that it can become leader. Catch-up proceeds in rounds of 2 s. */
     private static final long CATCH_UP_TIMEOUT = 20 * SECOND;
 
-    private static final long PULL_TIME = 100 * MILLISECOND;
-    private static final long GRACE = 20 * MILLISECOND;
+    private static final long PULL_WAIT = 100 * MILLISECOND;
+    private static final long DELIVERY_GRACE = 20 * MILLISECOND;
     private static final String APP = "APP";
 
     /** Actions of variable duration. All later lines are delayed by the time they take. */
@@ -110,16 +110,16 @@ final class ExchangeReplay {
         }
     }
 
-    private record SentRequest(String path, JsonNode exchange, ResponseCollector responsesOfCapturedServers) {}
+    private record SentRequest(String path, JsonNode exchange, ResponseCollector collector) {}
 
     private final String folder;
     private final ClusterFixture fixture;
     private long start = -1;
     private long ageAtStart = AGE_AT_START;
     private final JsonDiff differences = new JsonDiff();
-    private final Map<String, String> acks = new HashMap<>();
-    private final Map<String, List<String>> before = new HashMap<>();
-    private int exchanges;
+    private final Map<String, String> ackSubjectsByKey = new HashMap<>();
+    private final Map<String, List<String>> actionsBeforeRequest = new HashMap<>();
+    private int exchangeCount;
 
     private final Optional<CliDriver> cli;
     private final Optional<ServedRun> served;
@@ -158,7 +158,7 @@ final class ExchangeReplay {
     }
 
     int exchangeCount() {
-        return exchanges;
+        return exchangeCount;
     }
 
     private void replayLine(String line) {
@@ -169,11 +169,11 @@ final class ExchangeReplay {
             start = fixture.now();
         }
         long time = start + Math.round(seconds * SECOND);
-        advanceTo(seconds < 0 ? SETUP_AT : time);
+        advanceTo(seconds < 0 ? SETUP_TIME : time);
         if (words[1].equals("!")) {
-            long before = fixture.now();
+            long actionStart = fixture.now();
             applyOrReport(line.split(" ", 3)[2]);
-            start += BLOCKING_ACTIONS.contains(words[2]) ? fixture.now() - before : 0;
+            start += BLOCKING_ACTIONS.contains(words[2]) ? fixture.now() - actionStart : 0;
         } else if (words[2].equals("get")) {
             replayMonitoringRequest(words[1], words[3], words[4]);
         } else if (words.length > 4) {
@@ -201,7 +201,7 @@ final class ExchangeReplay {
     private void replayCommand(String capture, String user, String server, long time) {
         if (cli.isPresent() && cli.get().hasCapture(folder + "/" + capture)) {
             List<String> interleaved = new ArrayList<>();
-            before.forEach((request, actions) -> {
+            actionsBeforeRequest.forEach((request, actions) -> {
                 if (request.startsWith(capture + "#")) {
                     interleaved.addAll(actions);
                 }
@@ -214,20 +214,22 @@ final class ExchangeReplay {
             interleaved.stream().filter(action -> !action.startsWith("place")).forEach(this::applyOrReport);
             return;
         }
-        JsonNode all = CaptureFiles.json(folder, capture);
+        JsonNode capturedExchanges = CaptureFiles.json(folder, capture);
         SimClient client = connect(server, user);
         List<SentRequest> sent = new ArrayList<>();
-        for (int i = 0; i < all.size(); i++) {
-            JsonNode exchange = all.get(i);
+        for (int i = 0; i < capturedExchanges.size(); i++) {
+            JsonNode exchange = capturedExchanges.get(i);
             if (exchange.path("subject").asString("").isEmpty()) {
                 continue;
             }
-            before.getOrDefault(capture + "#" + i, List.of()).forEach(this::applyAction);
+            actionsBeforeRequest.getOrDefault(capture + "#" + i, List.of()).forEach(this::applyAction);
             advanceTo(time + exchange.path("t_ms").asLong() * MILLISECOND);
-            long next = i + 1 < all.size() ? time + all.get(i + 1).path("t_ms").asLong() * MILLISECOND : Long.MAX_VALUE;
-            sent.add(send(client, capture + "#" + i, exchange, next));
+            long nextRequestTime = i + 1 < capturedExchanges.size()
+                    ? time + capturedExchanges.get(i + 1).path("t_ms").asLong() * MILLISECOND
+                    : Long.MAX_VALUE;
+            sent.add(send(client, capture + "#" + i, exchange, nextRequestTime));
         }
-        fixture.advance(GRACE);
+        fixture.advance(DELIVERY_GRACE);
         if (cli.isEmpty()) { // with the real CLI, its output is compared instead
             sent.forEach(this::compare);
         }
@@ -243,11 +245,11 @@ final class ExchangeReplay {
         }
     }
 
-    private SentRequest send(SimClient client, String path, JsonNode exchange, long next) {
+    private SentRequest send(SimClient client, String path, JsonNode exchange, long nextRequestTime) {
         ResponseCollector responses = new ResponseCollector();
         String subject = exchange.path("subject").asString();
         if (subject.startsWith("$JS.ACK.")) {
-            subject = acks.getOrDefault(ackKey(subject), subject);
+            subject = ackSubjectsByKey.getOrDefault(ackKey(subject), subject);
         }
         Payload payload = Payload.of(body(exchange.path("request")));
         boolean expectsNoResponse = exchange.path("responses").isEmpty();
@@ -258,10 +260,10 @@ final class ExchangeReplay {
         client.request(subject, Headers.NONE, payload, responses);
         int expectedCount = Math.max(1, exchange.path("responses").size());
         if (subject.startsWith("$JS.API.CONSUMER.MSG.NEXT.")) {
-            next = fixture.now() + PULL_TIME;
+            nextRequestTime = fixture.now() + PULL_WAIT;
         }
         long limit = fixture.now() + RESPONSE_TIMEOUT;
-        long deadline = expectsNoResponse ? Math.max(fixture.now(), Math.min(next, limit)) : limit;
+        long deadline = expectsNoResponse ? Math.max(fixture.now(), Math.min(nextRequestTime, limit)) : limit;
         fixture.run().cluster().loop().runUntil(deadline, () -> responses.count() >= expectedCount);
         rememberAckSubjects(responses);
         return new SentRequest(path, exchange, responses);
@@ -289,13 +291,14 @@ final class ExchangeReplay {
         ResponseCollector responses = new ResponseCollector();
         client.request(subject, Headers.NONE, Payload.of(body), responses);
         JsonNode expected = CaptureFiles.json(folder, capture);
-        boolean timeout = expected.path("_harness_error").asString("").startsWith("TimeoutError");
-        long limit = timeout ? 3 * SECOND : RESPONSE_TIMEOUT;
+        boolean timedOutInCapture = expected.path("_harness_error").asString("").startsWith("TimeoutError");
+        long limit = timedOutInCapture ? 3 * SECOND : RESPONSE_TIMEOUT;
         fixture.run().cluster().loop().runUntil(fixture.now() + limit, () -> responses.count() > 0);
         client.close();
-        exchanges++;
+        exchangeCount++;
         if (expected.has("_harness_error")) {
-            differences.compareValue(capture + " response", timeout ? "none" : "no responders", outcome(responses));
+            differences.compareValue(
+                    capture + " response", timedOutInCapture ? "none" : "no responders", outcome(responses));
         } else if (responses.bodies.isEmpty()) {
             differences.recordMissing(capture + " (" + outcome(responses) + ")", expected);
         } else {
@@ -317,7 +320,7 @@ final class ExchangeReplay {
                 responses);
         fixture.run().cluster().loop().runUntil(fixture.now() + SECOND, () -> responses.count() > 0);
         client.close();
-        exchanges++;
+        exchangeCount++;
         JsonNode expected = CaptureFiles.json(folder, capture);
         if (expected.has("_harness_error")) {
             differences.compareValue(capture + " response", "none", outcome(responses));
@@ -341,9 +344,9 @@ final class ExchangeReplay {
     // ---- responses
 
     private void compare(SentRequest sent) {
-        exchanges++;
+        exchangeCount++;
         JsonNode captured = sent.exchange.path("responses");
-        ResponseCollector collector = sent.responsesOfCapturedServers;
+        ResponseCollector collector = sent.collector;
         String path = sent.path + " " + sent.exchange.path("subject").asString();
         if (captured.isEmpty()) {
             differences.compareValue(
@@ -402,12 +405,12 @@ final class ExchangeReplay {
                 .forEach(response ->
                         captured.add(server(response.has("_payload") ? response.get("_payload") : response)));
         String subject = exchange.path("subject").asString();
-        boolean ping = subject.equals("$SYS.REQ.SERVER.PING")
+        boolean isTruncatedPing = subject.equals("$SYS.REQ.SERVER.PING")
                 || (subject.startsWith("$SYS.REQ.SERVER.PING.")
                         && path.matches("01-docs-supercluster/0(52|56|71|73)-.*"));
         for (String text : responses.bodies) {
             JsonNode node = CapturedJson.parse(text);
-            if (!ping || captured.contains(server(node))) {
+            if (!isTruncatedPing || captured.contains(server(node))) {
                 nodes.add(node);
             }
         }
@@ -432,26 +435,28 @@ final class ExchangeReplay {
      */
     private void applyAction(String action) {
         String verb = action.split(" ", 2)[0];
-        String rest = action.substring(verb.length()).strip();
-        String[] words = rest.split(" ", -1);
+        String arguments = action.substring(verb.length()).strip();
+        String[] words = arguments.split(" ", -1);
         switch (verb) {
             case "before" ->
-                before.computeIfAbsent(words[0], name -> new ArrayList<>()).add(rest.split(" ", 2)[1]);
-            case "age" -> ageAtStart = Math.round(Double.parseDouble(rest) * SECOND);
+                actionsBeforeRequest
+                        .computeIfAbsent(words[0], name -> new ArrayList<>())
+                        .add(arguments.split(" ", 2)[1]);
+            case "age" -> ageAtStart = Math.round(Double.parseDouble(arguments) * SECOND);
             case "place" -> overridePlacement(words);
             case "lead" -> forceLeader(words[0], words[1]);
             case "publish" -> publish(words[0], words[1], Long.parseLong(words[2]), Integer.parseInt(words[3]));
             case "publish-async" ->
                 publishWithoutAck(words[0], words[1], Integer.parseInt(words[2]), Integer.parseInt(words[3]));
             case "pull" -> pull(words[0], words[1], words[2], Integer.parseInt(words[3]), words[4].equals("ack"));
-            case "request" -> sendUncapturedRequest(rest.split(" ", 4));
+            case "request" -> sendUncapturedRequest(arguments.split(" ", 4));
             case "clients" -> {
                 for (int i = 0; i < Integer.parseInt(words[1]); i++) {
                     connect(words[0], "app");
                 }
             }
             case "current" ->
-                fixture.await(rest, 60 * SECOND, () -> isCurrent(group(words[0]), Integer.parseInt(words[1])));
+                fixture.await(arguments, 60 * SECOND, () -> isCurrent(group(words[0]), Integer.parseInt(words[1])));
             default -> {
                 for (String word : words) {
                     SessionActions.apply(fixture, verb, fixture.server(word));
@@ -501,13 +506,13 @@ final class ExchangeReplay {
                         ? "META.LEADER.STEPDOWN"
                         : (name.contains("/") ? "CONSUMER" : "STREAM") + ".LEADER.STEPDOWN." + name.replace('/', '.'));
         for (int i = 0; i < 20 && !isLeader(group, server); i++) {
-            int next = fixture.server(server).index();
+            int serverIndex = fixture.server(server).index();
             fixture.run()
                     .cluster()
                     .loop()
                     .runUntil(
                             fixture.now() + CATCH_UP_TIMEOUT,
-                            () -> fixture.run().inspector().isCurrent(group, next)
+                            () -> fixture.run().inspector().isCurrent(group, serverIndex)
                                     && isApplying(group, fixture.server(server)));
             SimServer target = fixture.leader(group).orElse(fixture.server(server));
             fixture.request(
@@ -548,7 +553,7 @@ final class ExchangeReplay {
         for (int i = 0; i < count; i++) {
             client.publish(subject, Headers.NONE, Payload.sized("", size));
         }
-        fixture.advance(GRACE);
+        fixture.advance(DELIVERY_GRACE);
         client.close();
     }
 
@@ -565,14 +570,14 @@ final class ExchangeReplay {
                 client.publish(delivery.reply(), Headers.NONE, Payload.of("+ACK"));
             }
         }
-        fixture.advance(GRACE);
+        fixture.advance(DELIVERY_GRACE);
         client.close();
     }
 
     private void rememberAckSubjects(ResponseCollector responses) {
         for (Delivery delivery : responses.deliveries) {
             if (!delivery.isStatus()) {
-                acks.put(ackKey(delivery.reply()), delivery.reply());
+                ackSubjectsByKey.put(ackKey(delivery.reply()), delivery.reply());
             }
         }
     }

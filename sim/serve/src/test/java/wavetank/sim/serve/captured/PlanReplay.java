@@ -70,10 +70,10 @@ final class PlanReplay {
         ClusterFixture fixture =
                 ClusterFixture.startUnchecked(scenario(lines.get(0)) + META_LEADERS.getOrDefault(plan, ""), 1);
         fixture.advance(INITIAL_AGE);
-        PlanReplay session = new PlanReplay(folder, fixture, cli, driver);
-        try (session.served) {
-            lines.stream().skip(1).forEach(session::replayLine);
-            session.interruptBackgroundCommands();
+        PlanReplay replay = new PlanReplay(folder, fixture, cli, driver);
+        try (replay.served) {
+            lines.stream().skip(1).forEach(replay::replayLine);
+            replay.interruptBackgroundCommands();
         }
     }
 
@@ -85,7 +85,7 @@ final class PlanReplay {
         StringBuilder text = new StringBuilder(
                 "scenario: captured plan\nepoch: " + Instant.now().minusMillis(SETUP_MILLIS) + "\nclusters:\n");
         Matcher cluster = CLUSTER.matcher(topology);
-        int servers = 0;
+        int serverIndex = 0;
         while (cluster.find()) {
             String name = cluster.group(1);
             text.append("  - {name: ").append(name).append(", servers: [");
@@ -94,7 +94,7 @@ final class PlanReplay {
                 text.append("{name: ")
                         .append(server)
                         .append(", tags: ['az:")
-                        .append(servers++ % ZONES + 1)
+                        .append(serverIndex++ % ZONES + 1)
                         .append("']}, ");
             }
             text.append("]}\n");

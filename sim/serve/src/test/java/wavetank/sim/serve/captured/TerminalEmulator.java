@@ -31,12 +31,12 @@ final class TerminalEmulator implements ServedRun.Interaction {
 
     private static final long TIMEOUT_NANOS = 8_000_000_000L;
 
-    private final PromptCapture session;
+    private final PromptCapture promptCapture;
     private final int columns;
     private volatile boolean lostKey;
 
-    TerminalEmulator(PromptCapture session, int columns) {
-        this.session = session;
+    TerminalEmulator(PromptCapture promptCapture, int columns) {
+        this.promptCapture = promptCapture;
         this.columns = columns;
     }
 
@@ -48,16 +48,16 @@ final class TerminalEmulator implements ServedRun.Interaction {
         int scanned = 0;
         long lastActivity = System.nanoTime();
         while (script.isAlive() || stdout.available() > 0) {
-            long quiet = System.nanoTime() - lastActivity;
+            long idleNanos = System.nanoTime() - lastActivity;
             if (stdout.available() > 0) {
                 output.write(stdout.readNBytes(stdout.available()));
                 scanned = respondToCursorQueries(script, output.toString(StandardCharsets.UTF_8), scanned);
                 lastActivity = System.nanoTime();
-            } else if (quiet > PAUSE_NANOS && isPromptingFor(output, keysSent) && isInRawMode(script)) {
-                type(script, session.keys().get(keysSent++));
+            } else if (idleNanos > PAUSE_NANOS && isPromptingFor(output, keysSent) && isInRawMode(script)) {
+                type(script, promptCapture.keys().get(keysSent++));
                 lastActivity = System.nanoTime();
-            } else if (quiet > TIMEOUT_NANOS
-                    && (keysSent < session.keys().size() || isPromptingFor(output, keysSent - 1))) {
+            } else if (idleNanos > TIMEOUT_NANOS
+                    && (keysSent < promptCapture.keys().size() || isPromptingFor(output, keysSent - 1))) {
                 lostKey = true;
                 script.toHandle().destroyForcibly();
                 return output.toString(StandardCharsets.UTF_8);
@@ -80,12 +80,14 @@ final class TerminalEmulator implements ServedRun.Interaction {
      */
     private int respondToCursorQueries(Process script, String output, int from) throws IOException {
         int next = from;
-        for (int at = output.indexOf(CURSOR_POSITION_QUERY, next);
-                at >= 0;
-                at = output.indexOf(CURSOR_POSITION_QUERY, next)) {
-            boolean size = MOVE_TO_BOTTOM_RIGHT.matcher(output.substring(0, at)).find();
-            type(script, size ? "\u001b[400;" + columns + "R" : "\u001b[1;1R");
-            next = at + CURSOR_POSITION_QUERY.length();
+        for (int queryStart = output.indexOf(CURSOR_POSITION_QUERY, next);
+                queryStart >= 0;
+                queryStart = output.indexOf(CURSOR_POSITION_QUERY, next)) {
+            boolean isSizeQuery = MOVE_TO_BOTTOM_RIGHT
+                    .matcher(output.substring(0, queryStart))
+                    .find();
+            type(script, isSizeQuery ? "\u001b[400;" + columns + "R" : "\u001b[1;1R");
+            next = queryStart + CURSOR_POSITION_QUERY.length();
         }
         return next;
     }
@@ -97,10 +99,10 @@ final class TerminalEmulator implements ServedRun.Interaction {
 
     /** Returns whether the current prompt is the one at which this keystroke was captured. */
     private boolean isPromptingFor(ByteArrayOutputStream output, int key) {
-        if (key < 0 || key >= session.keys().size()) {
+        if (key < 0 || key >= promptCapture.keys().size()) {
             return false;
         }
-        String question = lastQuestion(session.screens().get(key));
+        String question = lastQuestion(promptCapture.screens().get(key));
         return !question.isEmpty()
                 && lastQuestion(ScreenEmulator.render(output.toString(StandardCharsets.UTF_8)))
                         .equals(question);
@@ -123,9 +125,8 @@ final class TerminalEmulator implements ServedRun.Interaction {
         }
         Path input = Path.of("/proc", Long.toString(cli.pid()), "fd", "0");
         try {
-            Process settings =
-                    new ProcessBuilder("stty", "-F", input.toRealPath().toString(), "-a").start();
-            return new String(settings.getInputStream().readAllBytes(), StandardCharsets.UTF_8).contains("-icanon");
+            Process stty = new ProcessBuilder("stty", "-F", input.toRealPath().toString(), "-a").start();
+            return new String(stty.getInputStream().readAllBytes(), StandardCharsets.UTF_8).contains("-icanon");
         } catch (NoSuchFileException e) {
             return false; // the process has just exited
         }

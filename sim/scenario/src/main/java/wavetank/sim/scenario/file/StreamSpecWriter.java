@@ -27,75 +27,75 @@ import wavetank.sim.scenario.text.SizeFormat;
  * Writer that formats streams and consumers in the syntax that {@link StreamSpecParser} parses. Default values are
  * omitted.
  */
-final class StreamWriter {
+final class StreamSpecWriter {
     /** A key and the function that formats its value. An empty result omits the key. */
-    private record KeyWriter(String key, Function<StreamConfig, String> value) {}
+    private record KeyWriter(String key, Function<StreamConfig, String> formatter) {}
 
     private static final long NANOS_PER_MICRO = 1_000;
-    private static final long DEFAULT_DUPLICATE_WINDOW = 2 * Micros.MINUTE * NANOS_PER_MICRO;
+    private static final long DEFAULT_DUPLICATE_WINDOW_NANOS = 2 * Micros.MINUTE * NANOS_PER_MICRO;
 
     private static final List<KeyWriter> KEY_WRITERS = List.of(
             new KeyWriter("subjects", c -> strings(c.subjects())),
-            number("replicas", StreamConfig::numReplicas, 1),
+            numberKey("replicas", StreamConfig::numReplicas, 1),
             new KeyWriter("storage", c -> omitDefault(keyword(c.storage()), "file")),
             new KeyWriter("retention", c -> omitDefault(retention(c.retention()), "limits")),
             new KeyWriter("discard", c -> omitDefault(keyword(c.discard()), "old")),
-            number("max_msgs", StreamConfig::maxMsgs, -1),
+            numberKey("max_msgs", StreamConfig::maxMsgs, -1),
             new KeyWriter("max_bytes", c -> size(c.maxBytes())),
             new KeyWriter("max_age", c -> duration(c.maxAgeNanos())),
-            number("max_msgs_per_subject", StreamConfig::maxMsgsPerSubject, -1),
+            numberKey("max_msgs_per_subject", StreamConfig::maxMsgsPerSubject, -1),
             new KeyWriter("max_msg_size", c -> size(c.maxMsgSize())),
-            number("max_consumers", StreamConfig::maxConsumers, -1),
+            numberKey("max_consumers", StreamConfig::maxConsumers, -1),
             new KeyWriter(
                     "duplicate_window",
                     c -> omitDefault(duration(c.duplicateWindowNanos()), defaultDuplicateWindow(c))),
             new KeyWriter("description", c -> string(c.description())),
             new KeyWriter("mirror", c -> source(c.mirror())),
-            new KeyWriter("sources", c -> items(c.sources(), StreamWriter::source)),
+            new KeyWriter("sources", c -> items(c.sources(), StreamSpecWriter::source)),
             new KeyWriter("placement", c -> placement(c.placement())),
             new KeyWriter("compression", c -> omitDefault(c.compression(), "none")),
-            number("first_seq", StreamConfig::firstSeq, 0),
+            numberKey("first_seq", StreamConfig::firstSeq, 0),
             new KeyWriter("subject_transform", c -> transform(c.subjectTransform())),
             new KeyWriter("republish", c -> republish(c.republish())),
-            flag("no_ack", StreamConfig::noAck),
-            flag("allow_direct", StreamConfig::allowDirect),
-            flag("mirror_direct", StreamConfig::mirrorDirect),
-            flag("discard_new_per_subject", StreamConfig::discardNewPerSubject),
-            flag("deny_delete", StreamConfig::denyDelete),
-            flag("deny_purge", StreamConfig::denyPurge),
-            flag("allow_rollup_hdrs", StreamConfig::allowRollup),
-            flag("allow_msg_ttl", StreamConfig::allowMsgTtl),
-            flag("allow_atomic", StreamConfig::allowAtomic),
-            flag("allow_msg_counter", StreamConfig::allowMsgCounter),
-            flag("allow_msg_schedules", StreamConfig::allowMsgSchedules),
-            flag("allow_batched", StreamConfig::allowBatched),
+            flagKey("no_ack", StreamConfig::noAck),
+            flagKey("allow_direct", StreamConfig::allowDirect),
+            flagKey("mirror_direct", StreamConfig::mirrorDirect),
+            flagKey("discard_new_per_subject", StreamConfig::discardNewPerSubject),
+            flagKey("deny_delete", StreamConfig::denyDelete),
+            flagKey("deny_purge", StreamConfig::denyPurge),
+            flagKey("allow_rollup_hdrs", StreamConfig::allowRollup),
+            flagKey("allow_msg_ttl", StreamConfig::allowMsgTtl),
+            flagKey("allow_atomic", StreamConfig::allowAtomic),
+            flagKey("allow_msg_counter", StreamConfig::allowMsgCounter),
+            flagKey("allow_msg_schedules", StreamConfig::allowMsgSchedules),
+            flagKey("allow_batched", StreamConfig::allowBatched),
             new KeyWriter("subject_delete_marker_ttl", c -> duration(c.subjectDeleteMarkerTtlNanos())),
             new KeyWriter("persist_mode", c -> omitDefault(c.persistMode(), "default")),
             new KeyWriter("consumer_limits", c -> limits(c.consumerLimits())),
-            new KeyWriter("metadata", StreamWriter::metadata));
+            new KeyWriter("metadata", StreamSpecWriter::metadata));
 
-    private StreamWriter() {}
+    private StreamSpecWriter() {}
 
     /** Formats a stream as a list item indented by two spaces, omitting the account if it is the default. */
     static String formatItem(StreamSpec stream, String defaultAccount, CommentSource comments) {
         List<String> lines = new ArrayList<>();
-        lines.add("name: " + TopologyWriter.quote(stream.name()) + comment(comments.inline(stream.name())));
+        lines.add("name: " + TopologyWriter.quote(stream.name()) + comment(comments.inlineComment(stream.name())));
         if (!stream.account().equals(defaultAccount)) {
             lines.add("account: " + TopologyWriter.quote(stream.account()));
         }
         for (KeyWriter entry : KEY_WRITERS) {
-            add(lines, entry.key(), entry.value().apply(stream.config()));
+            addIfNotEmpty(lines, entry.key(), entry.formatter().apply(stream.config()));
         }
         stream.messages()
                 .ifPresent(preload ->
                         lines.add("messages: " + preload.count() + " x " + SizeFormat.format(preload.sizeBytes())
-                                + comment(comments.inline("messages of " + stream.name()))));
-        add(lines, "placed on", strings(stream.placedOn()));
+                                + comment(comments.inlineComment("messages of " + stream.name()))));
+        addIfNotEmpty(lines, "placed on", strings(stream.placedOn()));
         stream.leader().ifPresent(leader -> lines.add("leader: " + TopologyWriter.quote(leader)));
         if (!stream.consumers().isEmpty()) {
             lines.add("consumers:");
             for (ConsumerSpec consumer : stream.consumers()) {
-                String comment = comment(comments.inline(stream.name() + " > " + consumer.name()));
+                String comment = comment(comments.inlineComment(stream.name() + " > " + consumer.name()));
                 lines.add("  - " + consumer(consumer) + comment);
             }
         }
@@ -106,7 +106,7 @@ final class StreamWriter {
         return text.isEmpty() ? "" : " # " + text.replaceAll("\\s+", " ");
     }
 
-    private static void add(List<String> parts, String key, String value) {
+    private static void addIfNotEmpty(List<String> parts, String key, String value) {
         if (!value.isEmpty()) {
             parts.add(key + ": " + value);
         }
@@ -116,31 +116,35 @@ final class StreamWriter {
         ConsumerConfig config = consumer.config();
         List<String> parts = new ArrayList<>();
         parts.add("name: " + TopologyWriter.quote(consumer.name()));
-        add(parts, "ack", config.ackPolicy() == AckPolicy.EXPLICIT ? "" : keyword(config.ackPolicy()));
-        add(parts, "replicas", config.numReplicas() == 0 ? "" : String.valueOf(config.numReplicas()));
-        add(parts, "ephemeral", config.isDurable() ? "" : "yes");
-        add(parts, "push", config.isPull() ? "" : "yes");
+        addIfNotEmpty(parts, "ack", config.ackPolicy() == AckPolicy.EXPLICIT ? "" : keyword(config.ackPolicy()));
+        addIfNotEmpty(parts, "replicas", config.numReplicas() == 0 ? "" : String.valueOf(config.numReplicas()));
+        addIfNotEmpty(parts, "ephemeral", config.isDurable() ? "" : "yes");
+        addIfNotEmpty(parts, "push", config.isPull() ? "" : "yes");
         List<String> filters = config.filters();
-        add(parts, "filter", filters.size() == 1 ? string(filters.get(0)) : strings(filters));
-        add(parts, "ack wait", duration(config.ackWaitNanos()));
-        add(parts, "backoff", items(config.backoffNanos(), StreamWriter::duration));
-        add(parts, "max deliver", config.maxDeliver() <= 0 ? "" : String.valueOf(config.maxDeliver()));
-        add(parts, "max ack pending", config.maxAckPending() == 0 ? "" : String.valueOf(config.maxAckPending()));
-        add(parts, "leader", string(consumer.leader().orElse("")));
-        add(parts, "unprocessed", consumer.unprocessed().map(String::valueOf).orElse(""));
+        addIfNotEmpty(parts, "filter", filters.size() == 1 ? string(filters.get(0)) : strings(filters));
+        addIfNotEmpty(parts, "ack wait", duration(config.ackWaitNanos()));
+        addIfNotEmpty(parts, "backoff", items(config.backoffNanos(), StreamSpecWriter::duration));
+        addIfNotEmpty(parts, "max deliver", config.maxDeliver() <= 0 ? "" : String.valueOf(config.maxDeliver()));
+        addIfNotEmpty(
+                parts, "max ack pending", config.maxAckPending() == 0 ? "" : String.valueOf(config.maxAckPending()));
+        addIfNotEmpty(parts, "leader", string(consumer.leader().orElse("")));
+        addIfNotEmpty(
+                parts,
+                "unprocessed",
+                consumer.unprocessed().map(String::valueOf).orElse(""));
         return parts.size() == 1 ? TopologyWriter.quote(consumer.name()) : TopologyWriter.flowMap(parts);
     }
 
     // Value formatting
 
-    private static KeyWriter number(String key, ToLongFunction<StreamConfig> value, long defaultValue) {
+    private static KeyWriter numberKey(String key, ToLongFunction<StreamConfig> value, long defaultValue) {
         return new KeyWriter(key, c -> {
             long number = value.applyAsLong(c);
             return number == defaultValue || number == 0 ? "" : String.valueOf(number);
         });
     }
 
-    private static KeyWriter flag(String key, Predicate<StreamConfig> isSet) {
+    private static KeyWriter flagKey(String key, Predicate<StreamConfig> isSet) {
         return new KeyWriter(key, c -> isSet.test(c) ? "yes" : "");
     }
 
@@ -166,8 +170,11 @@ final class StreamWriter {
 
     /** Returns NATS {@code StreamDefaultDuplicatesWindow}, or the stream's maximum age if that is shorter. */
     private static String defaultDuplicateWindow(StreamConfig config) {
-        long age = config.maxAgeNanos();
-        return duration(age > 0 ? Math.min(age, DEFAULT_DUPLICATE_WINDOW) : DEFAULT_DUPLICATE_WINDOW);
+        long maxAgeNanos = config.maxAgeNanos();
+        return duration(
+                maxAgeNanos > 0
+                        ? Math.min(maxAgeNanos, DEFAULT_DUPLICATE_WINDOW_NANOS)
+                        : DEFAULT_DUPLICATE_WINDOW_NANOS);
     }
 
     private static String string(String text) {
@@ -189,11 +196,11 @@ final class StreamWriter {
             return "";
         }
         List<String> parts = new ArrayList<>();
-        add(parts, "name", string(source.name()));
-        add(parts, "opt_start_seq", source.startSeq() == 0 ? "" : String.valueOf(source.startSeq()));
-        add(parts, "filter_subject", string(source.filterSubject()));
-        add(parts, "subject_transforms", items(source.subjectTransforms(), StreamWriter::transform));
-        add(parts, "external", external(source.external()));
+        addIfNotEmpty(parts, "name", string(source.name()));
+        addIfNotEmpty(parts, "opt_start_seq", source.startSeq() == 0 ? "" : String.valueOf(source.startSeq()));
+        addIfNotEmpty(parts, "filter_subject", string(source.filterSubject()));
+        addIfNotEmpty(parts, "subject_transforms", items(source.subjectTransforms(), StreamSpecWriter::transform));
+        addIfNotEmpty(parts, "external", external(source.external()));
         return parts.size() == 1 ? TopologyWriter.quote(source.name()) : TopologyWriter.flowMap(parts);
     }
 
@@ -202,8 +209,8 @@ final class StreamWriter {
             return "";
         }
         List<String> parts = new ArrayList<>();
-        add(parts, "api", string(external.api()));
-        add(parts, "deliver", string(external.deliver()));
+        addIfNotEmpty(parts, "api", string(external.api()));
+        addIfNotEmpty(parts, "deliver", string(external.deliver()));
         return TopologyWriter.flowMap(parts);
     }
 
@@ -213,7 +220,7 @@ final class StreamWriter {
         }
         List<String> parts = new ArrayList<>();
         parts.add("src: " + TopologyWriter.quote(transform.src()));
-        add(parts, "dest", string(transform.dest()));
+        addIfNotEmpty(parts, "dest", string(transform.dest()));
         return TopologyWriter.flowMap(parts);
     }
 
@@ -223,8 +230,8 @@ final class StreamWriter {
         }
         List<String> parts = new ArrayList<>();
         parts.add("src: " + TopologyWriter.quote(republish.src()));
-        add(parts, "dest", string(republish.dest()));
-        add(parts, "headers_only", republish.headersOnly() ? "yes" : "");
+        addIfNotEmpty(parts, "dest", string(republish.dest()));
+        addIfNotEmpty(parts, "headers_only", republish.headersOnly() ? "yes" : "");
         return TopologyWriter.flowMap(parts);
     }
 
@@ -234,15 +241,16 @@ final class StreamWriter {
             return "";
         }
         List<String> parts = new ArrayList<>();
-        add(parts, "cluster", string(placement.cluster()));
-        add(parts, "tags", strings(placement.tags()));
+        addIfNotEmpty(parts, "cluster", string(placement.cluster()));
+        addIfNotEmpty(parts, "tags", strings(placement.tags()));
         return TopologyWriter.flowMap(parts);
     }
 
     private static String limits(ConsumerLimits limits) {
         List<String> parts = new ArrayList<>();
-        add(parts, "inactive_threshold", duration(limits.inactiveThresholdNanos()));
-        add(parts, "max_ack_pending", limits.maxAckPending() == 0 ? "" : String.valueOf(limits.maxAckPending()));
+        addIfNotEmpty(parts, "inactive_threshold", duration(limits.inactiveThresholdNanos()));
+        addIfNotEmpty(
+                parts, "max_ack_pending", limits.maxAckPending() == 0 ? "" : String.valueOf(limits.maxAckPending()));
         return parts.isEmpty() ? "" : TopologyWriter.flowMap(parts);
     }
 

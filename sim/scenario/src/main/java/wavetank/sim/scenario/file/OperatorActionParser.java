@@ -17,7 +17,7 @@ import wavetank.sim.scenario.yaml.ParsedFields;
 import wavetank.sim.scenario.yaml.YamlNode;
 
 /** Parser for operator and client actions. */
-final class OperationParser {
+final class OperatorActionParser {
     /** The topics that {@code explain} supports. */
     private static final List<String> EXPLAIN_TOPICS =
             List.of("placement", "leader", "lag", "quorum", "peer-remove", "step", "violation");
@@ -29,19 +29,19 @@ final class OperationParser {
             Key.required("subject", CommonParsers.TEMPLATE, "Request subject.");
     private static final Key<TextTemplate> BODY = Key.optional(
             "body",
-            NodeParsers.of(OperationParser::body, new NodeSchema.Any()),
+            NodeParsers.of(OperatorActionParser::body, new NodeSchema.Any()),
             "Request body: a JSON string, or YAML that is converted to JSON.");
     private static final Key<String> AS = Key.optional(
             "as", NodeParsers.text("app", ADMIN), "User that sends the request. Default: the scenario's user.");
 
     private static final NodeParser<Optional<String>> WORKLOAD =
-            NodeParsers.of(OperationParser::workload, new NodeSchema.Text(List.of(), List.of("all")));
+            NodeParsers.of(OperatorActionParser::workload, new NodeSchema.Text(List.of(), List.of("all")));
 
     static final List<Key<? extends Action>> ALL = List.of(
             Key.optional(
                     "step-down",
                     NodeParsers.of(
-                            OperationParser::stepDown, new NodeSchema.Text(List.of(), List.of("ORDERS", "meta"))),
+                            OperatorActionParser::stepDown, new NodeSchema.Text(List.of(), List.of("ORDERS", "meta"))),
                     "Asks a group's leader to step down, without waiting."),
             Key.optional(
                     "run",
@@ -53,12 +53,12 @@ final class OperationParser {
                     "Runs a nats command and ignores its exit status."),
             Key.optional(
                     "api",
-                    MapParser.of(OperationParser::api, SUBJECT, BODY, AS),
+                    MapParser.of(OperatorActionParser::api, SUBJECT, BODY, AS),
                     "Sends a raw API request and prints the response."),
             Key.optional(
                     "explain",
                     NodeParsers.of(
-                            OperationParser::explain,
+                            OperatorActionParser::explain,
                             new NodeSchema.Text(List.of(), List.of("placement X", "leader X"))),
                     "Explains a placement, election, lag or quorum."),
             Key.optional(
@@ -72,7 +72,7 @@ final class OperationParser {
             Key.optional("mark", NodeParsers.map(NodeParsers.text(), Action.Mark::new), "Prints a line in the output."),
             Key.optional("wait", NodeParsers.map(CommonParsers.DURATION, Action.Wait::new), "Advances virtual time."));
 
-    private OperationParser() {}
+    private OperatorActionParser() {}
 
     private static Action stepDown(YamlNode value) {
         GroupRef group = value.parse(NameParser::group);
@@ -80,13 +80,13 @@ final class OperationParser {
         return new Action.StepDown(group);
     }
 
-    private static Action api(ParsedFields f) {
-        if (f.get(SUBJECT).text().isBlank()) {
-            throw f.error(SUBJECT, "'api' requires a subject, such as $JS.API.INFO");
+    private static Action api(ParsedFields fields) {
+        if (fields.get(SUBJECT).text().isBlank()) {
+            throw fields.error(SUBJECT, "'api' requires a subject, such as $JS.API.INFO");
         }
-        f.find(AS).filter(user -> !user.equals(ADMIN)).ifPresent(user -> f.context()
-                .defer(f.nodeOf(AS).location(), s -> AccountParser.checkUser(s.accounts(), user)));
-        return new Action.Api(f.get(SUBJECT), f.get(BODY, TextTemplate.literal("")), f.find(AS));
+        fields.find(AS).filter(user -> !user.equals(ADMIN)).ifPresent(user -> fields.context()
+                .defer(fields.nodeOf(AS).location(), s -> AccountParser.checkUser(s.accounts(), user)));
+        return new Action.Api(fields.get(SUBJECT), fields.get(BODY, TextTemplate.literal("")), fields.find(AS));
     }
 
     private static TextTemplate body(YamlNode value) {
