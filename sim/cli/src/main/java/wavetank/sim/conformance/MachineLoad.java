@@ -19,7 +19,7 @@ public record MachineLoad(String label, Disk disk) {
      */
     static final MachineLoad ANY = new MachineLoad("any", Disk.DEFAULT);
 
-    /** Load 0.4 to 2.2; a separate series of samples. */
+    /** Load 0.4 to 2.2. These samples were recorded separately from the others. */
     static final MachineLoad QUIET = new MachineLoad("quiet", Disk.withSyncLatency(1_450, 4_000));
 
     /** Load 2 to 4.4. */

@@ -308,7 +308,7 @@ final class TimingFixture {
 
     // ---- messages
 
-    /** Publishes 1 KiB messages in a window and waits for their acknowledgments. */
+    /** Publishes 1 KiB messages, with a bounded number in flight, and waits for their acknowledgments. */
     void publish(SimServer server, int count) {
         SimClient client = cluster.connect(server, ACCOUNT, "app");
         BulkPublisher publisher = new BulkPublisher(client, SUBJECT, count, number -> MESSAGE);

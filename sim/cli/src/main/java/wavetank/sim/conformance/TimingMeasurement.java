@@ -43,7 +43,7 @@ public record TimingMeasurement(
     private static final String PEER_REMOVE_SAMPLES = "f-stream-peer-remove-T5";
     private static final String ADVISORY_COLUMN = "to_advisory_timestamp_ms";
 
-    /** Number of consecutive follower restarts on one cluster, as in the first real series. */
+    /** Number of consecutive follower restarts on one cluster; 30 were timed on one real cluster. */
     private static final int RESTARTS = 30;
 
     private static final Map<String, String> NOTES = Map.ofEntries(

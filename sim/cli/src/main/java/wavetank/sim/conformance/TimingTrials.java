@@ -26,7 +26,7 @@ final class TimingTrials {
     /** Number of 1 KiB messages that fill a leader's log up to its 8 MiB compaction threshold. */
     private static final long MESSAGES_PER_SNAPSHOT = 7_300;
 
-    /** Message count from which a trial fills the leader's log enough for four catch-up rounds. */
+    /** Trials with at least this many messages fill the leader's log enough for four catch-up rounds. */
     private static final int FOUR_ROUNDS_MIN_MESSAGES = 100_000;
 
     /** A log size that needs more than three catch-up rounds of 2 MiB. A random amount is added to it. */
@@ -89,9 +89,9 @@ final class TimingTrials {
     /**
      * Times a peer-remove, from the request until stream info lists the replacement as current.
      *
-     * <p>The real requests arrived in the second half of the leader's one-second heartbeat period: in 57 of 60 samples,
-     * the fractional part of the time is below half a second. The size of the leader's log determines the number of 2
-     * MiB catch-up rounds; the real times for 100,000 messages correspond to four.
+     * <p>The request is sent in the second half of the leader's one-second heartbeat period, as the real ones evidently
+     * were: 57 of 60 real durations end less than 0.5 s after a whole second. The size of the leader's log determines
+     * the number of 2 MiB catch-up rounds; the real times for 100,000 messages correspond to four.
      */
     static long peerRemove(TimingFixture fixture, int messages) {
         SimServer leader = TimingFixture.requireLeader(fixture.streamLeader());
@@ -174,8 +174,9 @@ final class TimingTrials {
     }
 
     /**
-     * Reproduces the phase inferred from the first real series, in which no time is below 2.2 s and most are just above
-     * a whole second. The second series used this phase deliberately.
+     * Waits until late in the leader's heartbeat period, when the real followers were restarted. For the first real
+     * series this is inferred: no duration is below 2.2 s and most are just above a whole second. The second series was
+     * timed that way on purpose.
      */
     private static void waitUntilLateInHeartbeatPeriod(TimingFixture fixture, SimServer follower, int counter) {
         fixture.awaitHeartbeatResponse(follower);
@@ -207,8 +208,8 @@ final class TimingTrials {
     }
 
     /**
-     * Like {@link #regainQuorum}, but continues until the meta group has a leader too. The real measurement checked it
-     * after the stream.
+     * Like {@link #regainQuorum}, but continues until the meta group has a leader too. The real measurement also waited
+     * for the stream leader first.
      */
     static long regainMetaQuorum(TimingFixture fixture) {
         long stream = timeStreamRecovery(fixture);

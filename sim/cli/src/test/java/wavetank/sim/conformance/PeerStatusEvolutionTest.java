@@ -53,7 +53,10 @@ final class PeerStatusEvolutionTest {
         SIGSTOP
     }
 
-    /** A status change at a time in ms. A lag of one message, which is in flight, does not count as lagging. */
+    /**
+     * A status change at a time in ms. A lag of one message does not count as lagging, because that message may be in
+     * flight.
+     */
     private record Change(long at, boolean current, boolean offline, boolean lags) {
         boolean hasSameStatus(Change that) {
             return current == that.current && offline == that.offline && lags == that.lags;
@@ -201,7 +204,7 @@ final class PeerStatusEvolutionTest {
 
     // ---- comparison
 
-    /** A server that resumes from a pause may depose leaders, so those series end when it resumes. */
+    /** A server that resumes from a pause may depose leaders, so most SIGSTOP series end when it resumes. */
     @ParameterizedTest
     @CsvSource({
         "SIGKILL, follower, stream, 23000",

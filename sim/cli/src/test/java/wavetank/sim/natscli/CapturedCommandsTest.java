@@ -156,7 +156,10 @@ class CapturedCommandsTest {
                         "<differences>\n");
     }
 
-    /** Extracts the round-trip times (µs), which only the captured output records. Ties are broken in row order. */
+    /**
+     * Extracts each server's round-trip time (µs) from the captured output, the only place that records it. Equal times
+     * in a table are offset by 1 µs to keep the row order.
+     */
     private static Map<String, Long> parseRtts(CommandCapture capture) {
         Map<String, Long> rtts = new TreeMap<>();
         if (capture.args().subList(0, Math.min(2, capture.args().size())).equals(List.of("server", "list"))) {
@@ -194,7 +197,7 @@ class CapturedCommandsTest {
                 failures.add(capture + ": " + String.join("\n", differences));
             }
         }
-        System.out.println("captured commands compared: " + compared + ", exceptions: " + knownDifferences.size()
+        System.out.println("captured commands compared: " + compared + ", known differences: " + knownDifferences.size()
                 + ", different: " + failures.size());
         assertThat(compared).isGreaterThan(800);
         assertThat(failures).isEmpty();

@@ -127,7 +127,9 @@ public final class EventQueue {
         if (event.schedulingOrder < windowStart || (beyondWindow && !shortDelay)) {
             wheel.schedule(event);
         } else if (Integer.bitCount(~freeSlots) == SLOTS || (!beyondWindow && rank(event) < lastRank)) {
-            startWindow(event.time); // A burst: until it is due, slotted events would only be moved to the wheel again.
+            // This is a burst of events. The new window starts when the burst is due, because events slotted before
+            // then would only be moved to the wheel again.
+            startWindow(event.time);
             wheel.schedule(event);
         } else {
             startWindow(event.schedulingOrder);

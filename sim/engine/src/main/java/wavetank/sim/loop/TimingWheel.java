@@ -23,10 +23,10 @@ final class TimingWheel {
     private static final int SLOTS = 1 << BITS_PER_LEVEL;
     private static final int LEVELS = (63 + BITS_PER_LEVEL - 1) / BITS_PER_LEVEL;
 
-    /** A slot with more events cascades instead of becoming the list. */
+    /** A slot with more events than this cascades instead of becoming the list. */
     private static final int MAX_LISTED_SLOT_SIZE = 16;
 
-    /** An insertion that needs more comparisons shortens the list. */
+    /** An insertion that needs more comparisons than this shortens the list. */
     private static final int MAX_INSERT_COMPARISONS = 32;
 
     /** List head that sorts before every event. */

@@ -94,8 +94,8 @@ class EventQueueTest {
     }
 
     /**
-     * Covers many windows and every way that one ends: time, serial numbers or slots run out, or an event is out of
-     * rank. Ties are frequent.
+     * Covers many of the queue's key windows and every way that one ends: time, serial numbers or slots run out, or an
+     * event is scheduled out of (scheduling time, group) order. Ties are frequent.
      */
     @Property(tries = 300)
     void keepsOrderOfFewPendingEventsOverLongRun(

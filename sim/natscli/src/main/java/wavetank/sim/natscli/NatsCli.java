@@ -125,7 +125,7 @@ public final class NatsCli {
     /**
      * Prints an error and returns the exit status.
      *
-     * @param addHint whether the error is not fatal, in which case natscli 0.0.22 appends a help hint
+     * @param addHint whether natscli 0.0.22 appends ", try --help" to this error, as it does to all but fatal ones
      */
     private int reportError(String text, boolean addHint) {
         String hint = addHint && is2021Cli() ? ", try --help" : "";

@@ -279,7 +279,8 @@ final class CapturedReportsTest {
     }
 
     /**
-     * Renders the server list with round-trip times parsed from the captured output. Ties are broken in arrival order.
+     * Renders the server list with round-trip times parsed from the captured output. Rounded times are offset by 1 ns
+     * each, so that ties sort in arrival order.
      */
     private static String serverList(ReportCapture capture, Duration clientDelay) {
         List<PingReply> replies = new ArrayList<>();

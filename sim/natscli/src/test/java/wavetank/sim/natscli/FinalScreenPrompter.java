@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.function.Consumer;
 import wavetank.sim.natscli.prompt.Prompter;
 
-/** Prompter that takes captured keys and prints each prompt as it appears on a captured final screen. */
+/**
+ * Prompter that answers with the captured keys and prints each prompt as it remains on the screen after the command
+ * ends.
+ */
 final class FinalScreenPrompter implements Prompter {
     private static final String INTERRUPT = "^C";
 

@@ -223,8 +223,8 @@ final class ReplayConnection implements CliConnection {
     }
 
     /**
-     * Delivers a message. Consumer deliveries carry their stored subject, so they go to the only listener even if the
-     * subject does not match.
+     * Delivers a message to the matching subscriptions. A consumer delivery carries its stored subject and an inbox
+     * name differs between runs, so both go to the only subscription even if the subject does not match.
      */
     private void deliver(String subject, Message message) {
         List<Listener> matching = listeners.stream()

@@ -82,7 +82,7 @@ public final class ScreenEmulator {
             case "D" -> column = Math.max(0, column - Math.max(1, n));
             case "G" -> column = Math.max(0, n - 1);
             case "K" -> line(0).setLength(n == 2 ? 0 : Math.min(column, line(0).length()));
-            case "f" -> {} // only used to measure the screen, after which the cursor is restored
+            case "f" -> {} // the CLI uses it only to measure the screen, and then restores the cursor
             case "h", "l", "m", "n" -> {}
             default ->
                 throw new AssertionError("unknown sequence " + sequence.group().substring(1));

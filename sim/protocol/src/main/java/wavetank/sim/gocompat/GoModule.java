@@ -50,7 +50,10 @@ public final class GoModule extends SimpleModule {
         addReader(type, parser -> parse.apply(parser.getString()), null);
     }
 
-    /** Maps a record with a hand-written writer and reader wherever it is nested in a bound record. */
+    /**
+     * Maps a type to a JSON object with a hand-written writer and reader, wherever it occurs in a record that Jackson
+     * binds.
+     */
     public <T> void mapToObject(Class<T> type, FieldWriter<T> writer, Function<JsonObject, T> reader) {
         addWriter(type, (generator, value) -> new GoJsonWriter(generator).writeObject(out -> writer.write(out, value)));
         addReader(type, parser -> reader.apply(JsonObject.readObject(parser)), null);

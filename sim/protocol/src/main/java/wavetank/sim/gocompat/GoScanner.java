@@ -28,10 +28,14 @@ public final class GoScanner {
 
     /** Skips whitespace and returns whether the input is exhausted. */
     public boolean atEnd() {
+        skipWhitespace();
+        return position == bytes.length;
+    }
+
+    private void skipWhitespace() {
         while (position < bytes.length && isWhitespace(bytes[position])) {
             position++;
         }
-        return position == bytes.length;
     }
 
     /** Skips one value and returns false if it is malformed. */
@@ -61,7 +65,7 @@ public final class GoScanner {
     }
 
     private boolean scanValue(int depth) {
-        atEnd();
+        skipWhitespace();
         int c = peek();
         if (c == '{' || c == '[') {
             if (depth == MAX_DEPTH) {
@@ -100,13 +104,13 @@ public final class GoScanner {
     }
 
     private boolean scanObject(int depth) {
-        atEnd();
+        skipWhitespace();
         if (peek() == '}') {
             position++;
             return true;
         }
         while (true) {
-            atEnd();
+            skipWhitespace();
             if (peek() != '"') {
                 return fail("looking for beginning of object key string");
             }
@@ -114,7 +118,7 @@ public final class GoScanner {
             if (!scanString() || !scanColon() || !scanValue(depth)) {
                 return false;
             }
-            atEnd();
+            skipWhitespace();
             int c = peek();
             if (c != ',' && c != '}') {
                 return fail("after object key:value pair");
@@ -127,7 +131,7 @@ public final class GoScanner {
     }
 
     private boolean scanColon() {
-        atEnd();
+        skipWhitespace();
         if (peek() != ':') {
             return fail("after object key");
         }
@@ -136,7 +140,7 @@ public final class GoScanner {
     }
 
     private boolean scanArray(int depth) {
-        atEnd();
+        skipWhitespace();
         if (peek() == ']') {
             position++;
             return true;
@@ -145,7 +149,7 @@ public final class GoScanner {
             if (!scanValue(depth)) {
                 return false;
             }
-            atEnd();
+            skipWhitespace();
             int c = peek();
             if (c != ',' && c != ']') {
                 return fail("after array element");

@@ -19,7 +19,7 @@ public final class GoText {
         return quoted.append('"').toString();
     }
 
-    /** Fast path: most strings are printable ASCII. */
+    /** Returns whether the string is printable ASCII without quotes or backslashes, as most are. */
     private static boolean needsNoEscaping(String text) {
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
@@ -87,7 +87,7 @@ public final class GoText {
                     inString = false;
                 }
             } else if (c == '{' || c == '[') {
-                if (json.charAt(i + 1) == c + 2) {
+                if (json.charAt(i + 1) == (c == '{' ? '}' : ']')) {
                     out.append(c).append(json.charAt(++i));
                 } else {
                     newLine(out.append(c), ++depth * width);

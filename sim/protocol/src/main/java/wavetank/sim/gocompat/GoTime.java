@@ -52,8 +52,8 @@ public final class GoTime {
     }
 
     /**
-     * Returns whether the string has the UTC shape that servers write. Responses hold many of these, so they get a fast
-     * path.
+     * Returns whether the string has the UTC shape that servers write. Such timestamps are frequent in responses, so
+     * they are parsed on a fast path.
      */
     private static boolean isUtc(String text) {
         int end = text.length() - 1;

@@ -126,12 +126,12 @@ public sealed interface GoType {
         return new IntegerType(goName, limit.negate(), limit.subtract(BigInteger.ONE));
     }
 
-    /** Returns a server enumeration whose error for an unknown value is {@code can not unmarshal "\"x\""}. */
+    /** Returns a nats-server enum type whose error for an unknown value is {@code can not unmarshal "\"x\""}. */
     static Unmarshaler enumType(String goName, String... values) {
         return enumType(goName, json -> "can not unmarshal " + GoText.quote(json), values);
     }
 
-    /** Returns a server enumeration that matches its values case-insensitively. */
+    /** Returns a nats-server enum type that matches its values case-insensitively. */
     static Unmarshaler caseInsensitiveEnumType(String goName, String... values) {
         Unmarshaler exact = enumType(goName, values);
         return new Unmarshaler(goName, false, json -> {
@@ -140,7 +140,7 @@ public sealed interface GoType {
         });
     }
 
-    /** Returns a server enumeration with a custom error message for unknown values. */
+    /** Returns a nats-server enum type with a custom error message for unknown values. */
     static Unmarshaler enumType(String goName, Function<String, String> unknownValueError, String... values) {
         Set<String> known = new TreeSet<>(List.of(values));
         return new Unmarshaler(goName, false, json -> known.contains(json) ? null : unknownValueError.apply(json));

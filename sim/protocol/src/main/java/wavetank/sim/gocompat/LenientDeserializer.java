@@ -42,7 +42,10 @@ final class LenientDeserializer extends DelegatingDeserializer {
         return getNullValue(context);
     }
 
-    /** Reads {@code null} as an empty list (Go's nil slice). Only a missing list can be null. */
+    /**
+     * Reads JSON {@code null} as an empty list (Go's nil slice), so a list component is null only if its field is
+     * missing.
+     */
     @Override
     public @Nullable Object getNullValue(DeserializationContext context) {
         return type == List.class ? List.of() : super.getNullValue(context);

@@ -40,7 +40,8 @@ public final class ApiJson {
                 "compression",
                 (out, config) ->
                         out.string("compression", config.compression().isEmpty() ? "none" : config.compression()));
-        // A nil slice in Go. The other list responses write an empty array.
+        // The server writes a nil Go slice, that is null, if there are no streams. The other list responses have an
+        // empty array.
         module.overrideField(ApiResponse.StreamNames.class, "streams", (out, names) -> {
             if (names.page().total() == 0) {
                 out.nullValue("streams");

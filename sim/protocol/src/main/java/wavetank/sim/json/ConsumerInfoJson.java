@@ -9,8 +9,8 @@ import wavetank.sim.gocompat.GoJsonWriter;
 import wavetank.sim.gocompat.JsonObject;
 
 /**
- * Hand-written JSON mapping of {@link ConsumerInfo}. Its priority group combines the configuration with the pinned
- * client, which data binding cannot express.
+ * Hand-written JSON mapping of {@link ConsumerInfo}. Its {@code priority_groups} field combines the configuration with
+ * the pinned client, which data binding cannot express.
  */
 final class ConsumerInfoJson {
     private ConsumerInfoJson() {}

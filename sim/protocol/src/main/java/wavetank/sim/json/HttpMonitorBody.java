@@ -65,7 +65,6 @@ public final class HttpMonitorBody {
     private static int lengthOfValue(byte[] object, int from) {
         byte[] rest = Arrays.copyOfRange(object, from, object.length);
         GoScanner scanner = new GoScanner(rest);
-        scanner.atEnd();
         scanner.skipValue();
         return scanner.offset();
     }

@@ -37,8 +37,8 @@ public record MessageTraceEvent(ServerInfo server, Headers headers, int size, in
             implements Step {}
 
     /**
-     * A match with a stream, which stored the message or would have. {@code hasInterest} is false if no consumer has
-     * interest.
+     * A match with a stream, which stored the message, or would have stored it in a trace-only run. {@code hasInterest}
+     * is false if no consumer has interest.
      */
     public record Stored(Instant time, String stream, String subject, boolean hasInterest, String error)
             implements Step {}

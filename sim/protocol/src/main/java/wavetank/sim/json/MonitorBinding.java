@@ -34,8 +34,8 @@ import wavetank.sim.gocompat.GoDuration;
 import wavetank.sim.gocompat.OmitEmpty;
 
 /**
- * Mix-ins for the remaining monitoring endpoints, named after the Go structs in nats-server's {@code monitor.go}.
- * {@link ApiJson} explains the notation.
+ * Mix-ins for the monitoring endpoints that {@code ServerBinding} does not cover, named after the Go structs in
+ * nats-server's {@code monitor.go}. {@link ApiJson} explains the notation.
  */
 @SuppressWarnings("UnusedVariable") // Jackson reads the annotations of the mix-in components reflectively
 final class MonitorBinding {

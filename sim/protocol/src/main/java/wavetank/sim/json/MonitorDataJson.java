@@ -85,7 +85,7 @@ public final class MonitorDataJson {
         return in.has("leafs") ? MonitorData.LeafNodes.class : AccountReport.class;
     }
 
-    /** IPQUEUESZ and RAFTZ are both maps with arbitrary keys, so only their values distinguish them. */
+    /** Parses IPQUEUESZ or RAFTZ data. Both are maps with arbitrary keys, so only their values distinguish them. */
     private static MonitorData readQueuesOrRaftGroups(JsonObject in) {
         if (in.fields().keySet().stream().anyMatch(key -> in.objectOrEmpty(key).has("pending"))) {
             return new MonitorData.Queues(readMap(in, queue -> ApiJson.read(queue, MonitorData.Queue.class)));

@@ -218,7 +218,7 @@ public final class ResponseWriter {
     }
 
     /**
-     * Formats a PubAck. The server concatenates it by hand, hence the space before {@code true} (NATS
+     * Formats a PubAck. nats-server builds it by string concatenation, with a space before {@code true} (NATS
      * {@code processJetStreamMsg}).
      */
     private static String formatPubAck(ApiResponse.PubAck ack) {

@@ -187,7 +187,9 @@ final class ServerBinding {
         out.bool("js_raft_delete_range", false);
     }
 
-    /** Writes the last four components of STATSZ in a nested object, if JetStream is enabled, and the final field. */
+    /**
+     * Writes the end of STATSZ: the nested {@code jetstream} object, if JetStream is enabled, and {@code gomaxprocs}.
+     */
     private static void writeStatszTail(GoJsonWriter out, ServerStats stats) {
         if (stats.jetStreamConfig() != null) {
             out.object("jetstream", nested -> {

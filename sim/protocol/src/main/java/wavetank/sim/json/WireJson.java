@@ -9,7 +9,10 @@ import wavetank.sim.gocompat.GoJsonWriter;
 import wavetank.sim.gocompat.JsonException;
 import wavetank.sim.gocompat.JsonObject;
 
-/** JSON mapping of the client protocol ({@code INFO}, {@code CONNECT}) and of control responses. */
+/**
+ * JSON mapping of the client protocol ({@code INFO}, {@code CONNECT}) and of the responses to wavetank's own control
+ * requests, with which a client injects faults into a served cluster.
+ */
 public final class WireJson {
     /** NATS {@code JSApiLevel}. */
     private static final int API_LEVEL = 4;

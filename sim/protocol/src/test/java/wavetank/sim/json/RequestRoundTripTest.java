@@ -54,7 +54,9 @@ class RequestRoundTripTest {
         return subject.startsWith("$JS.API.") || isStatsz || subject.endsWith(".JSZ");
     }
 
-    /** Create requests of older CLI versions lack fields that the current version always sends. */
+    /**
+     * Returns whether an older CLI version made the capture. Its create requests lack fields that v0.4.0 always sends.
+     */
     private static boolean isFromOlderCli(String file) {
         return file.endsWith(".classic.json") || file.endsWith(".ascii.json");
     }

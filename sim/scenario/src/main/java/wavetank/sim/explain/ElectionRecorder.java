@@ -18,7 +18,11 @@ import wavetank.sim.cluster.host.ServerState;
 public final class ElectionRecorder implements ClusterObserver {
     private static final int NO_SERVER = RaftView.NO_PEER;
 
-    /** An event of an election, at cluster time in µs. {@code server} is the index of the server concerned. */
+    /**
+     * An event of an election, at cluster time in µs. {@code server} is the index of the server concerned. In
+     * {@code description}, {@code #N} stands for the name of server N, and any text after {@code |} is data that
+     * {@link LeaderExplainer} formats.
+     */
     public record ElectionStep(long time, int server, String description) {}
 
     /**
@@ -112,8 +116,8 @@ public final class ElectionRecorder implements ClusterObserver {
     }
 
     /**
-     * Encodes when each peer last had contact with the leader. Must be called when the leader is lost, because a
-     * campaign resets these times.
+     * Encodes when each peer last had contact with the leader, as {@code |peer@time peer@time}. Must be called when the
+     * leader is lost, because a campaign resets these times.
      */
     private static String describeLastContact(GroupState group, int leader) {
         List<String> contacts = new ArrayList<>();

@@ -151,8 +151,8 @@ final class PeerRemoveExplainer {
     // ---- running the fork
 
     /**
-     * Reports an error response and returns whether the removal was rejected. Error 10075 is not a rejection: the
-     * server removes the peer anyway.
+     * Reports an error response and returns whether the removal was rejected. Error 10075 (peer remap failed) is not a
+     * rejection: the server removes the peer anyway.
      */
     private boolean reportIfRejected(String operation, String response) {
         Matcher error = ERROR.matcher(response);
@@ -177,6 +177,7 @@ final class PeerRemoveExplainer {
         return false;
     }
 
+    /** Records the groups that tolerate no further failure, and returns those that have a quorum. */
     private SortedSet<String> groupsWithQuorum(ExplainContext fork) {
         SortedSet<String> groups = new TreeSet<>();
         for (GroupRef group : fork.allGroups()) {
@@ -233,7 +234,7 @@ final class PeerRemoveExplainer {
         }
     }
 
-    /** Returns whether a replica has everything that its leader has committed. */
+    /** Returns whether the leader considers a replica current; true if the group has no Raft leader. */
     private static boolean isCurrent(ExplainContext fork, GroupRef group, SimServer peer) {
         SimServer leader = fork.leader(group).orElse(null);
         RaftView leaderView = leader == null ? null : fork.view(leader, group);

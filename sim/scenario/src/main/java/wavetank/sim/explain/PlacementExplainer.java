@@ -284,7 +284,7 @@ final class PlacementExplainer {
         facts.put("servers", servers);
     }
 
-    /** Returns, by server index, the first filter that rejects each server. */
+    /** Returns, by server index, the first reason for which placement rejects each ineligible server. */
     private SortedMap<Integer, String> rejectionReasons(PlacementSpec spec, List<ServerView> views) {
         SortedMap<Integer, String> rejections = new TreeMap<>();
         if (select(spec, ALL_SERVERS, views) instanceof PlacementResult.Rejected all) {

@@ -16,8 +16,8 @@ import wavetank.sim.scenario.GroupRef;
  */
 final class QuorumExplainer {
     /**
-     * The quorum status of a group. {@code connected} is the largest set of responsive peers that can all reach each
-     * other.
+     * The quorum status of a group. {@code connected} is the largest set that a greedy search finds of responsive peers
+     * that can all reach each other.
      */
     record QuorumStatus(GroupRef group, List<SimServer> peers, int quorum, List<SimServer> connected) {
         boolean isLost() {

@@ -85,7 +85,7 @@ final class QuorumLossImpact {
                 .map(SimServer::inspectorOrNull)
                 .orElse(null);
         if (meta == null) {
-            return "with error 10008 by servers that have no meta leader, and times out otherwise";
+            return "with error 10008 from servers that have no meta leader, and times out otherwise";
         }
         boolean allOffline = context.peers(group).stream().allMatch(peer -> meta.considersOffline(peer.index()));
         return "from the meta leader with error " + error

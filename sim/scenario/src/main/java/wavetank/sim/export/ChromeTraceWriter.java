@@ -70,7 +70,10 @@ final class ChromeTraceWriter {
         event.writeEndObject();
     }
 
-    /** Writes a named slice. Slices on one track must not overlap. A {@code term} of 0 is omitted. */
+    /**
+     * Writes a named slice. Slices on one track must not overlap. The Raft {@code term} is written as an argument
+     * unless it is 0.
+     */
     void slice(int process, int track, String name, StateHistory.Span<?> span, long term) {
         writeEvent("X", name, process, event -> {
             writePosition(event, track, span.from());

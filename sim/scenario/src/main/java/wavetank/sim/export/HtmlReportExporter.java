@@ -21,10 +21,10 @@ import wavetank.sim.run.output.RunResult;
 import wavetank.sim.run.output.ViolationReport;
 
 /**
- * Records a run and exports it as an HTML report with a timeline chart.
+ * Records a run and exports it as an HTML report with a timeline chart. {@link PerfettoExporter} reuses the recording.
  *
- * <p>Cluster events arrive in cluster time: virtual µs since the cluster was started. Run output arrives in µs since
- * t0, the end of the scenario's setup. {@link ScenarioRun#toRunTime} converts the former to the latter.
+ * <p>Cluster events arrive in cluster time: virtual µs since the cluster was started. Run output arrives in run time:
+ * µs since t0, the end of the scenario's setup. {@link ScenarioRun#toRunTime} converts the former to the latter.
  */
 public final class HtmlReportExporter extends NoOpOutput implements RunExporter, ClusterObserver {
     /** An injected fault. {@code to} is empty if the fault was never healed. */

@@ -176,7 +176,8 @@ public final class OpenMetricsExporter extends NoOpOutput implements RunExporter
     }
 
     /**
-     * Samples the replicated consumer state. Reading the leader's local state would update it and so change the run.
+     * Samples the replicated consumer state. The leader's local state is not used, because reading it refreshes it,
+     * which would change the run.
      */
     private void sample(ConsumerNode consumer, StreamStore store, String labels) {
         ConsumerState state = consumer.state();

@@ -25,7 +25,8 @@ import wavetank.sim.scenario.GroupRef;
  * Exports a run as a trace for https://ui.perfetto.dev.
  *
  * <p>Each server is a process, with one track for its state and one for its role in each group. Votes are flow arrows;
- * term, commit index and lag are counters; scenario and cluster events are instants. Times are in virtual µs since t0.
+ * term, commit index and lag are counters; scenario and cluster events are instants. Times are in virtual µs since the
+ * end of the scenario's setup.
  */
 public final class PerfettoExporter extends NoOpOutput implements RunExporter, ClusterObserver {
     /** A server's role and term in a group. */

@@ -42,7 +42,7 @@ final class TimelineChart {
     /**
      * Creates an empty chart.
      *
-     * @param end the end of the time axis in µs since t0
+     * @param end the end of the time axis in µs since t0, the end of the scenario's setup
      * @param servers the server names; a server's position determines its color
      */
     TimelineChart(long end, List<String> servers) {

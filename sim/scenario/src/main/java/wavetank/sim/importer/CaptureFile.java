@@ -58,7 +58,7 @@ public record CaptureFile(String name, Payload content) {
         return cluster.equals(NO_CLUSTER) ? "" : cluster;
     }
 
-    /** Parses the responses in a file. {@code path} is the prefix for error messages. */
+    /** Parses the responses in a file or archive entry. */
     private static List<CapturedResponse> read(String path, Payload json) {
         try {
             return CapturedResponseReader.read(json.toBytes());

@@ -29,7 +29,7 @@ record CapturedCluster(
         REPORTED,
         /** Copied from the other servers of its cluster. */
         PEERS,
-        /** Copied from the other servers of its cluster, which had to be guessed. */
+        /** Copied from the other servers of a cluster that it was only guessed to belong to. */
         GUESSED_PEERS,
         /** The simulator's defaults, because no server of its cluster was captured. */
         DEFAULTS

@@ -116,7 +116,9 @@ final class ClusterRenamer {
     }
 
     private StreamSource rename(String account, StreamSource source) {
-        boolean isExternal = source.external() != null; // an external source is not a stream of this account
+        // An external source is not a stream of this account, so its name gets the account-independent mapping of
+        // consumer names.
+        boolean isExternal = source.external() != null;
         return new StreamSource(
                 isExternal ? names.consumer(source.name()) : names.stream(account, source.name()),
                 source.startSeq(),

@@ -17,7 +17,10 @@ import wavetank.sim.scenario.topology.Topology;
 
 /** Estimates the configuration of a server that is known only by name, from the other servers of its cluster. */
 final class MissingServerEstimator {
-    /** A quarter of the largest size that a scenario can express. */
+    /**
+     * Cap on the stream bytes from which a storage limit is derived: a quarter of the largest size that a scenario can
+     * express.
+     */
     private static final long MAX_BYTES = 1L << 58;
 
     private final List<Server> known;

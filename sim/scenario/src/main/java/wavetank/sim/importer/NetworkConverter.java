@@ -19,7 +19,10 @@ final class NetworkConverter {
 
     private static final double GATEWAY_SPREAD = 1.75;
 
-    /** Smaller differences are treated as measurement noise. */
+    /**
+     * A link that differs from the median latency by no more than this is not an outlier; the difference is treated as
+     * measurement noise.
+     */
     private static final long MIN_OUTLIER_MICROS = Micros.MILLISECOND;
 
     private final CapturedCluster captured;

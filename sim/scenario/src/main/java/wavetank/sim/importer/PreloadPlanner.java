@@ -13,7 +13,7 @@ import wavetank.sim.scenario.text.SizeFormat;
  * very many messages gets fewer, larger ones.
  */
 final class PreloadPlanner {
-    /** Limit over all streams. Storing this many messages takes a few seconds. */
+    /** Maximum number of preloaded messages over all streams. Storing this many takes a few seconds. */
     private static final long MAX_TOTAL_MESSAGES = 50_000;
 
     private static final int MAX_PAYLOAD_BYTES = 1 << 20;

@@ -44,7 +44,10 @@ final class SanitizingNameMapper implements NameMapper {
                 "stream", "streams", account + " > " + name, sanitizeAssetName(isTaken ? name + "_" + account : name));
     }
 
-    /** Needs no deduplication: consumer names are scoped to their stream, where the real cluster keeps them unique. */
+    /**
+     * Sanitizes a consumer name without deduplicating it: consumer names are scoped to their stream, where the real
+     * cluster keeps them unique.
+     */
     @Override
     public String consumer(String name) {
         return sanitizeAssetName(name);

@@ -11,7 +11,7 @@ import wavetank.sim.scenario.StreamSpec;
  * reserved and stored bytes).
  */
 final class StorageLimitScaler {
-    /** Smaller differences are ignored. */
+    /** A limit is left unchanged if it would be lowered by less than this. */
     private static final long MIN_ADJUSTMENT_BYTES = 1L << 30;
 
     private static final long ROUNDING_BYTES = 1L << 20;

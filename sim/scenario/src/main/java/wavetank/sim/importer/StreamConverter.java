@@ -90,7 +90,8 @@ final class StreamConverter {
     }
 
     /**
-     * Keeps only the constraints that the stream's current servers satisfy; tags may have changed since it was placed.
+     * Returns the placement constraints that the stream's current servers satisfy; tags may have changed after the
+     * stream was placed.
      */
     private @Nullable Placement placement(CapturedCluster.Stream stream) {
         Placement requested = stream.config().placement();

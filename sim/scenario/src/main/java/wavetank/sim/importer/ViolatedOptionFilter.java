@@ -74,7 +74,8 @@ final class ViolatedOptionFilter {
     }
 
     /**
-     * Allows one asset over the limit, because the last asset may have been created when the server was exactly at it.
+     * Returns whether the server has more HA assets than its limit allows. One extra is tolerated, because the last
+     * asset may have been created when the server was exactly at the limit.
      */
     private static boolean exceedsMaxHaAssets(Server server) {
         return server.usage().haAssets() - 1L > server.config().maxHaAssets().orElse(Integer.MAX_VALUE);

@@ -21,10 +21,11 @@ final class WorkloadConverter {
     /** Limit on the total publish rate. Above it, even a 30-second scenario is slow to run. */
     private static final double MAX_TOTAL_PER_SECOND = 500;
 
-    /** Below this rate, a typical run would publish almost nothing. */
+    /**
+     * Streams with a lower publish rate get no workload, because a typical run would publish almost nothing to them.
+     */
     private static final double MIN_PER_SECOND = 0.1;
 
-    private static final int TENTHS = 10;
     private static final long ACK_TIMEOUT = 5 * Micros.SECOND;
     private static final int RETRIES = 3;
     private static final int BATCH = 100;
@@ -97,9 +98,9 @@ final class WorkloadConverter {
 
     /** Rounds to whole messages per second, or to tenths below 10 per second. */
     private static Rate rate(double perSecond) {
-        return perSecond >= TENTHS
+        return perSecond >= 10
                 ? Rate.perSecond(Math.round(perSecond))
-                : new Rate(Math.max(1, Math.round(perSecond * TENTHS)), TENTHS * Micros.SECOND);
+                : new Rate(Math.max(1, Math.round(perSecond * 10)), 10 * Micros.SECOND);
     }
 
     private static void addConsumers(ActiveStream active, List<WorkloadSpec> workloads) {

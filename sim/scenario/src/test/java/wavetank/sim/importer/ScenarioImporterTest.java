@@ -165,7 +165,7 @@ final class ScenarioImporterTest {
     }
 
     /**
-     * The meta leader lists the server without its cluster, and no stream is placed on it that would reveal the
+     * The meta leader lists the server but not its cluster, and the server hosts no stream that would reveal the
      * cluster.
      */
     @Test

@@ -1,6 +1,8 @@
 package wavetank.sim.cluster.host;
 
-/** Unwinds the step of a crashing process up to the code that started the step. */
+/**
+ * Exception that simulates a process crash. It unwinds the server's stack up to the code that called into the server.
+ */
 public final class CrashSignal extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -11,7 +13,7 @@ public final class CrashSignal extends RuntimeException {
         this.crashAction = crashAction;
     }
 
-    /** Runs a step of a process and handles a crash during it. */
+    /** Runs server code and crashes the server if that code throws a {@code CrashSignal}. */
     public static void runCrashable(Runnable step) {
         try {
             step.run();

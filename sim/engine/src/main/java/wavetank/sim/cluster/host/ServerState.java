@@ -7,7 +7,7 @@ public enum ServerState {
     LAME_DUCK,
     /** Shutting down cleanly: the server refuses new clients and is about to exit. */
     STOPPING,
-    /** Shut down cleanly. */
+    /** Not started yet, or shut down cleanly. */
     DOWN,
     KILLED,
     /** The machine has no power. Unsynced writes may be lost. */

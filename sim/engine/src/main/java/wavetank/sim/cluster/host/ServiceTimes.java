@@ -33,8 +33,9 @@ public final class ServiceTimes {
      * Time to create a new member's directories and files, excluding the synced write of its peer file; fitted.
      *
      * <p>It decides whether a replacement replica receives the first message that the leader sends after applying the
-     * change. A replica that misses it becomes current a second later. Observed misses: 15 of 30 in captures, 27 of 59
-     * on an idle machine, 8 of 16 in idle periods, but 31 of 180 under CPU contention. With this value, 2 of 5 miss it.
+     * change. A replica that misses it becomes current a second later. On real servers, it was missed in 15 of 30, 27
+     * of 59 and 8 of 16 trials without much load, but in only 31 of 180 under CPU contention. With this value, about
+     * 40% of simulated replicas miss it.
      */
     public static final long CREATE_GROUP_FILES = 900;
 

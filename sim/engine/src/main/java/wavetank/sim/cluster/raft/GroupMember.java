@@ -204,7 +204,7 @@ public final class GroupMember extends HostedNode implements RaftMember {
 
     // ---- from the node to the state machine
 
-    /** Returns true only if {@link #processPendingWork} would do nothing. False negatives are possible. */
+    /** Returns true only if {@link #processPendingWork} would do nothing. It may return false even then. */
     boolean hasNoPendingWork() {
         return applyCursor >= node().commit() && signals == null && recovered && !node().hasProposals();
     }
@@ -245,7 +245,10 @@ public final class GroupMember extends HostedNode implements RaftMember {
         return node().hasProposals() ? Math.min(timers, diskReadyAt) : timers;
     }
 
-    /** Returns whether {@link #wakeAt} may be before {@code time}. This usually avoids drawing an election timeout. */
+    /**
+     * Returns whether {@link #wakeAt} may be before {@code time}. Unlike {@code wakeAt}, it rarely needs to draw the
+     * random election timeout.
+     */
     boolean mayWakeBefore(long time) {
         return node().isDueBefore(time) || node().hasProposals();
     }

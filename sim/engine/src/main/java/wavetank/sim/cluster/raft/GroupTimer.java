@@ -2,7 +2,7 @@ package wavetank.sim.cluster.raft;
 
 import wavetank.core.kernel.Event;
 
-/** A group's timer event. Every active group has one pending, so it is kept smaller than a message. */
+/** A group's timer event. Every active group has one pending, so this class is kept small. */
 final class GroupTimer extends Event {
     SimGroup target;
 

@@ -13,7 +13,9 @@ final class InFlightMessage extends Message {
 
     static final int AT_NODE = -2;
 
-    /** The channel that carries the message. Its receiver at arrival time gets the message. */
+    /**
+     * The channel that carries the message. The member that is the channel's receiver at arrival time gets the message.
+     */
     PeerChannel channel;
 
     /** Next message in the pool's free list. */

@@ -56,7 +56,7 @@ public final class LinkController {
     }
 
     /**
-     * Adds a cut.
+     * Cuts the link in one direction. Cuts can overlap, and each needs its own {@link #heal}.
      *
      * @param dropsMessages whether messages are dropped and retransmitted after healing, rather than just delayed
      */

@@ -138,7 +138,9 @@ public final class MultiRaftRuntime implements EventLoop.Handler {
         return quiescence;
     }
 
-    /** Sets whether idle groups may be quiesced when that is unobservable. The default is true. */
+    /**
+     * Sets whether idle groups may be quiesced while no observer or filter needs their heartbeats. The default is true.
+     */
     public void setSkipHeartbeats(boolean enabled) {
         skipHeartbeats = enabled;
         updateQuiescenceEnabled();

@@ -30,7 +30,7 @@ public final class QuiescenceManager {
 
     private int quiescedCount;
 
-    /** Totals of the quiescent periods that have ended. */
+    /** Events and messages skipped in the quiescent periods that have ended. */
     private long skippedEvents;
 
     private long skippedMessages;
@@ -131,8 +131,8 @@ public final class QuiescenceManager {
     }
 
     /**
-     * Returns whether the follower is idle and the previous heartbeat round went like all later ones will, so that it
-     * need not be stored.
+     * Returns whether the follower is idle and its previous heartbeat round was an ordinary one, whose times can be
+     * recomputed rather than stored.
      */
     private boolean isFollowerInSync(SimGroup group, GroupMember leader, GroupMember member, long delay) {
         long receivedAt =

@@ -139,8 +139,8 @@ final class RaftEffectHandler implements RaftEffects {
     }
 
     /**
-     * Returns the channel to the subscriber of forwarded proposals, or null. A node subscribes when it becomes the
-     * leader.
+     * Returns an open channel to a node in the leader role, or null. In NATS, only such a node subscribes to forwarded
+     * proposals.
      */
     private @Nullable PeerChannel channelToLeader() {
         for (PeerChannel channel = member.simGroup().firstChannel(member); channel != null; channel = channel.next) {

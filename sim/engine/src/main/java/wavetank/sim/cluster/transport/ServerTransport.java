@@ -144,8 +144,8 @@ public final class ServerTransport {
 
     /**
      * Sends an interest update with the link's minimum latency. On real servers, a subscription made just before a
-     * request reaches every server before any of them responds. With random latencies, about one response in fifty
-     * would be lost.
+     * request reaches every server before any of them responds. If the update had a random latency, about one response
+     * in fifty would be sent before it arrived, and be lost.
      */
     public void sendInterestUpdate(int from, int to, Runnable delivery) {
         send(from, to, 0, SMALL_MESSAGE_BYTES, true, delivery);
