@@ -29,26 +29,26 @@ public final class ComparisonTable {
     }
 
     /** Returns the line for one comparison. */
-    public static String row(TimingComparison c) {
-        Quantiles s = c.simulated();
-        String verdict = c.isOk() ? "ok" : "off";
-        String note = c.measurement().note();
+    public static String row(TimingComparison comparison) {
+        Quantiles simulated = comparison.simulated();
+        String verdict = comparison.isWithinTolerance() ? "ok" : "off";
+        String note = comparison.measurement().note();
         return line(
-                c.measurement().name(),
-                c.measurement().title(),
-                c.measurement().load().label(),
-                String.valueOf(s.count()),
-                formatMillis(s.min()),
-                formatMillis(s.quantile(0.25)),
-                formatMillis(s.median()),
-                formatMillis(s.quantile(0.75)),
-                formatMillis(s.quantile(0.95)),
-                formatMillis(s.max()),
-                String.valueOf(c.real().count()),
-                formatMillis(c.real().median()),
-                formatMillis(c.real().quantile(0.95)),
-                formatRatio(c.medianRatio()),
-                formatRatio(c.p95Ratio()),
+                comparison.measurement().name(),
+                comparison.measurement().title(),
+                comparison.measurement().load().label(),
+                String.valueOf(simulated.count()),
+                formatMillis(simulated.min()),
+                formatMillis(simulated.quantile(0.25)),
+                formatMillis(simulated.median()),
+                formatMillis(simulated.quantile(0.75)),
+                formatMillis(simulated.quantile(0.95)),
+                formatMillis(simulated.max()),
+                String.valueOf(comparison.real().count()),
+                formatMillis(comparison.real().median()),
+                formatMillis(comparison.real().quantile(0.95)),
+                formatRatio(comparison.medianRatio()),
+                formatRatio(comparison.p95Ratio()),
                 note.isEmpty() ? verdict : String.format(Locale.ROOT, "%-4s %s", verdict, note));
     }
 

@@ -21,7 +21,7 @@ public record TimingComparison(TimingMeasurement measurement, Quantiles simulate
     }
 
     /** Returns whether the median and the 95th percentile are both within tolerance. */
-    public boolean isOk() {
+    public boolean isWithinTolerance() {
         return Math.abs(medianRatio() - 1) <= MEDIAN_TOLERANCE && Math.abs(p95Ratio() - 1) <= P95_TOLERANCE;
     }
 }

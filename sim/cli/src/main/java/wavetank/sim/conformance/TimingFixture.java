@@ -41,11 +41,11 @@ final class TimingFixture {
     private static final Payload MESSAGE = Payload.sized("message", 1_024);
 
     /** Maximum number of publishes in flight. */
-    private static final int WINDOW = 512;
+    private static final int MAX_IN_FLIGHT = 512;
 
-    private static final int FILL_STEP = 100;
+    private static final int MESSAGES_PER_FILL_BATCH = 100;
 
-    private static final String CREATE =
+    private static final String CREATE_STREAM =
             """
             {"name":"S","subjects":["s.>"],"num_replicas":3,"retention":"limits","storage":"file","discard":"old"}""";
     private static final String CREATE_CONSUMER =
@@ -63,7 +63,7 @@ final class TimingFixture {
     /** The request timeout of the poller that took the real samples. */
     static final long REQUEST_TIMEOUT = 500 * MILLISECOND;
 
-    private static final ResponseListener IGNORED = new ResponseListener() {
+    private static final ResponseListener IGNORE_RESPONSES = new ResponseListener() {
         @Override
         public void onResponse(Headers headers, Payload payload) {}
 
@@ -96,16 +96,16 @@ final class TimingFixture {
 
     private void settle() {
         cluster.startAll();
-        runUntil(() -> isMetaComplete() && cluster.haveAllServersReported());
-        SimServer any = cluster.servers().get(0);
-        request(any, "$JS.API.STREAM.CREATE." + STREAM, CREATE);
+        runUntil(() -> hasMetaGroupAllPeers() && cluster.haveAllServersReported());
+        SimServer firstServer = cluster.servers().get(0);
+        request(firstServer, "$JS.API.STREAM.CREATE." + STREAM, CREATE_STREAM);
         runUntil(() -> streamLeader() != null);
-        request(any, "$JS.API.CONSUMER.CREATE." + STREAM + "." + CONSUMER, CREATE_CONSUMER);
+        request(firstServer, "$JS.API.CONSUMER.CREATE." + STREAM + "." + CONSUMER, CREATE_CONSUMER);
         runUntil(() -> consumerLeader() != null);
         advance(SETTLE_TIME + randomBelow(LONGEST_TIMER_PERIOD, 0));
     }
 
-    private boolean isMetaComplete() {
+    private boolean hasMetaGroupAllPeers() {
         SimServer leader = metaLeader();
         ServerInspector inspector = leader == null ? null : leader.inspectorOrNull();
         RaftView meta = inspector == null ? null : inspector.meta();
@@ -138,7 +138,7 @@ final class TimingFixture {
 
     /** Runs until the stream leader receives the next response from a follower other than {@code except}. */
     void awaitHeartbeatResponse(SimServer except) {
-        RaftView leader = streamView(requireLeader(streamLeader()));
+        RaftView leader = streamRaftView(requireLeader(streamLeader()));
         int follower = followers().stream()
                 .filter(s -> s != except)
                 .findFirst()
@@ -148,7 +148,7 @@ final class TimingFixture {
         runUntil(() -> leader.lastContact(follower) != lastContact);
     }
 
-    static RaftView streamView(SimServer server) {
+    static RaftView streamRaftView(SimServer server) {
         ServerInspector inspector = server.inspectorOrNull();
         StreamNode node = inspector == null ? null : inspector.stream(ACCOUNT, STREAM);
         RaftMember member = node == null ? null : node.memberOrNull();
@@ -244,7 +244,7 @@ final class TimingFixture {
     /** Sends a request and ignores the response. The user {@code admin} belongs to the system account. */
     void send(SimServer server, String user, String subject) {
         SimClient client = cluster.connect(server, user.equals("admin") ? "$SYS" : ACCOUNT, user);
-        client.request(subject, Headers.NONE, Payload.EMPTY, IGNORED);
+        client.request(subject, Headers.NONE, Payload.EMPTY, IGNORE_RESPONSES);
     }
 
     private @Nullable Payload request(SimClient client, String subject, String body) {
@@ -265,7 +265,7 @@ final class TimingFixture {
 
     /** Requests stream info at the given server and returns its cluster section, or null if the request fails. */
     @Nullable
-    ClusterInfo streamCluster(SimServer server) {
+    ClusterInfo requestStreamClusterInfo(SimServer server) {
         Payload response = request(server, "$JS.API.STREAM.INFO." + STREAM, "");
         return response != null && ResponseReader.read(response) instanceof ApiResponse.Stream stream
                 ? stream.info().cluster()
@@ -274,7 +274,7 @@ final class TimingFixture {
 
     /** Returns whether stream info, requested at the given server, lists the peer as current. */
     boolean isCurrent(SimServer server, SimServer peer) {
-        ClusterInfo info = streamCluster(server);
+        ClusterInfo info = requestStreamClusterInfo(server);
         if (info != null) {
             for (PeerInfo replica : info.replicas()) {
                 if (replica.name().equals(peer.name())) {
@@ -287,7 +287,7 @@ final class TimingFixture {
 
     /** Returns whether stream info lists both followers as current. */
     boolean areAllReplicasCurrent(SimServer server) {
-        ClusterInfo info = streamCluster(server);
+        ClusterInfo info = requestStreamClusterInfo(server);
         return info != null
                 && info.replicas().size() == 2
                 && info.replicas().stream().allMatch(PeerInfo::current);
@@ -312,7 +312,7 @@ final class TimingFixture {
     void publish(SimServer server, int count) {
         SimClient client = cluster.connect(server, ACCOUNT, "app");
         BulkPublisher publisher = new BulkPublisher(client, SUBJECT, count, number -> MESSAGE);
-        publisher.start(WINDOW);
+        publisher.start(MAX_IN_FLIGHT);
         runUntil(publisher::isDone);
         client.close();
     }
@@ -322,9 +322,9 @@ final class TimingFixture {
      * threshold.
      */
     void fillLog(SimServer leader, long bytes) {
-        RaftView log = streamView(leader);
-        while (Math.abs(log.logBytes() - bytes) > (long) FILL_STEP * MESSAGE.size()) {
-            publish(leader, FILL_STEP);
+        RaftView raft = streamRaftView(leader);
+        while (Math.abs(raft.logBytes() - bytes) > (long) MESSAGES_PER_FILL_BATCH * MESSAGE.size()) {
+            publish(leader, MESSAGES_PER_FILL_BATCH);
         }
     }
 

@@ -189,8 +189,8 @@ public record TimingMeasurement(
         return new TimingMeasurement(name, title, servers, MachineLoad.ANY, 1, real, single(trial), note(name));
     }
 
-    private TimingMeasurement withLoad(MachineLoad other) {
-        return new TimingMeasurement(name, title, servers, other, seedDivisor, real, trial, note);
+    private TimingMeasurement withLoad(MachineLoad newLoad) {
+        return new TimingMeasurement(name, title, servers, newLoad, seedDivisor, real, trial, note);
     }
 
     /** Creates a peer-remove measurement. Only the rows of {@code files} with the same message count are used. */

@@ -49,9 +49,9 @@ final class TimingTrials {
     }
 
     private static long kill(TimingFixture fixture, Supplier<@Nullable SimServer> leader) {
-        SimServer old = TimingFixture.requireLeader(leader.get());
+        SimServer oldLeader = TimingFixture.requireLeader(leader.get());
         long start = fixture.now();
-        fixture.cluster().kill(old);
+        fixture.cluster().kill(oldLeader);
         return fixture.runUntil(() -> leader.get() != null) - start;
     }
 
@@ -73,13 +73,13 @@ final class TimingTrials {
 
     private static long stepDown(
             TimingFixture fixture, String user, String subject, Supplier<@Nullable SimServer> leader) {
-        SimServer old = TimingFixture.requireLeader(leader.get());
+        SimServer oldLeader = TimingFixture.requireLeader(leader.get());
         SimServer server = fixture.cluster().servers().get(0);
         long start = fixture.now();
         fixture.send(server, user, subject);
         return fixture.runUntil(() -> {
-                    SimServer next = leader.get();
-                    return next != null && next != old;
+                    SimServer newLeader = leader.get();
+                    return newLeader != null && newLeader != oldLeader;
                 })
                 - start;
     }
@@ -106,10 +106,10 @@ final class TimingTrials {
         SimServer removed = followers.get((int) fixture.randomBelow(followers.size(), 2));
         fixture.awaitHeartbeatResponse(removed);
         fixture.advance(HALF_SECOND + fixture.randomBelow(HALF_SECOND, 3));
-        return replace(fixture, removed);
+        return timeReplacement(fixture, removed);
     }
 
-    private static long replace(TimingFixture fixture, SimServer removed) {
+    private static long timeReplacement(TimingFixture fixture, SimServer removed) {
         SimServer leader = TimingFixture.requireLeader(fixture.streamLeader());
         String body = "{\"peer\":\"" + removed.name() + "\"}";
         long start = fixture.now();
@@ -121,11 +121,11 @@ final class TimingTrials {
     static long peerRemoveAtAnyTime(TimingFixture fixture) {
         fixture.advance(fixture.randomBelow(2 * SECOND, 1));
         List<SimServer> followers = fixture.followers();
-        return replace(fixture, followers.get((int) fixture.randomBelow(followers.size(), 2)));
+        return timeReplacement(fixture, followers.get((int) fixture.randomBelow(followers.size(), 2)));
     }
 
     private static boolean isReplaced(TimingFixture fixture, SimServer server, SimServer removed) {
-        ClusterInfo info = fixture.streamCluster(server);
+        ClusterInfo info = fixture.requestStreamClusterInfo(server);
         return info != null
                 && info.replicas().size() == 2
                 && info.replicas().stream()
@@ -143,15 +143,16 @@ final class TimingTrials {
      * batches more messages per entry. A random number of extra messages between repetitions spreads the log size as in
      * the real series.
      */
-    static long[] restartLaggingFollowers(TimingFixture fixture, int repetitions, int missed, int perSecond) {
+    static long[] restartLaggingFollowers(TimingFixture fixture, int repetitions, int missedMessages, int perSecond) {
         long[] elapsed = new long[repetitions];
         for (int i = 0; i < repetitions; i++) {
-            elapsed[i] = restartLaggingFollower(fixture, missed, perSecond, i);
+            elapsed[i] = restartLaggingFollower(fixture, missedMessages, perSecond, i);
         }
         return elapsed;
     }
 
-    private static long restartLaggingFollower(TimingFixture fixture, int missed, int perSecond, int repetition) {
+    private static long restartLaggingFollower(
+            TimingFixture fixture, int missedMessages, int perSecond, int repetition) {
         SimServer leader = TimingFixture.requireLeader(fixture.streamLeader());
         fixture.poll(POLL_INTERVAL, () -> fixture.areAllReplicasCurrent(leader));
         fixture.publish(leader, (int) fixture.randomBelow(MESSAGES_PER_SNAPSHOT, 4 * repetition + 4));
@@ -160,7 +161,7 @@ final class TimingTrials {
         SimServer follower = followers.get((int) fixture.randomBelow(followers.size(), 4 * repetition + 1));
         fixture.cluster().kill(follower);
         fixture.advance(SECOND);
-        fixture.publish(leader, missed);
+        fixture.publish(leader, missedMessages);
         if (perSecond == 0) {
             fixture.advance(2 * SECOND);
             waitUntilLateInHeartbeatPeriod(fixture, follower, 4 * repetition + 2);
@@ -212,9 +213,9 @@ final class TimingTrials {
      * for the stream leader first.
      */
     static long regainMetaQuorum(TimingFixture fixture) {
-        long stream = timeStreamRecovery(fixture);
+        long streamRecoveryTime = timeStreamRecovery(fixture);
         long start = fixture.now();
-        return stream + fixture.runUntil(() -> fixture.metaLeader() != null) - start;
+        return streamRecoveryTime + fixture.runUntil(() -> fixture.metaLeader() != null) - start;
     }
 
     private static long timeStreamRecovery(TimingFixture fixture) {
@@ -228,7 +229,7 @@ final class TimingTrials {
     }
 
     private static boolean reportsNoLeader(TimingFixture fixture, SimServer survivor) {
-        ClusterInfo info = fixture.streamCluster(survivor);
+        ClusterInfo info = fixture.requestStreamClusterInfo(survivor);
         return info != null && info.leader().isEmpty();
     }
 }

@@ -9,17 +9,17 @@ import wavetank.sim.cluster.SimServer;
 
 /** Tests how leader snapshots affect the catch-up time of a restarted follower. */
 final class FollowerRestartTest {
-    private static final long SNAPSHOT_BYTES = 8 << 20;
+    private static final long COMPACTION_THRESHOLD_BYTES = 8 << 20;
 
     /** Needs four catch-up rounds of 2 MiB, and is close enough to 8 MiB that six seconds of publishing exceed it. */
-    private static final long NEARLY_FULL = SNAPSHOT_BYTES - 150_000;
+    private static final long NEARLY_FULL_LOG_BYTES = COMPACTION_THRESHOLD_BYTES - 150_000;
 
     private final TimingFixture fixture = TimingFixture.of(3, 1);
     private final SimServer leader = TimingFixture.requireLeader(fixture.streamLeader());
     private final SimServer follower = fixture.followers().get(0);
 
     private long logBytes() {
-        return TimingFixture.streamView(leader).logBytes();
+        return TimingFixture.streamRaftView(leader).logBytes();
     }
 
     private void awaitCurrent() {
@@ -29,7 +29,7 @@ final class FollowerRestartTest {
     private void fillTheLogDuringACatchUp() {
         fixture.cluster().kill(follower);
         fixture.publish(leader, 10_000);
-        fixture.fillLog(leader, NEARLY_FULL);
+        fixture.fillLog(leader, NEARLY_FULL_LOG_BYTES);
         Runnable stopPublishing = fixture.publishSteadily(leader, 50);
         fixture.cluster().start(follower);
         awaitCurrent();
@@ -40,13 +40,13 @@ final class FollowerRestartTest {
     @Test
     void snapshotThatFailedDuringCatchUpIsRetriedOnlyByTheTimer() {
         fillTheLogDuringACatchUp();
-        assertThat(logBytes()).isGreaterThan(SNAPSHOT_BYTES);
+        assertThat(logBytes()).isGreaterThan(COMPACTION_THRESHOLD_BYTES);
 
         fixture.publish(leader, 100);
-        assertThat(logBytes()).isGreaterThan(SNAPSHOT_BYTES);
+        assertThat(logBytes()).isGreaterThan(COMPACTION_THRESHOLD_BYTES);
 
         fixture.advance(15 * SECOND);
-        assertThat(logBytes()).isLessThan(SNAPSHOT_BYTES);
+        assertThat(logBytes()).isLessThan(COMPACTION_THRESHOLD_BYTES);
     }
 
     @Test

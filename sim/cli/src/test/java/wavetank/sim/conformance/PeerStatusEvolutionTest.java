@@ -33,7 +33,7 @@ import wavetank.sim.json.ResponseReader;
  */
 final class PeerStatusEvolutionTest {
     /** Tolerance in ms: one heartbeat period plus one polling interval. */
-    private static final long TOLERANCE = 1_100;
+    private static final long TOLERANCE_MILLIS = 1_100;
 
     /**
      * A status shorter than this (ms) is ignored. A status that the next heartbeat ends can last almost a second, or be
@@ -42,9 +42,9 @@ final class PeerStatusEvolutionTest {
     private static final long TRANSIENT_MILLIS = 950;
 
     /** The spread of election timeouts in ms. */
-    private static final long ELECTION_TOLERANCE = 6_000;
+    private static final long ELECTION_TOLERANCE_MILLIS = 6_000;
 
-    private static final long DOWNTIME = 20_000;
+    private static final long DOWNTIME_MILLIS = 20_000;
 
     /** The signal sent to the server. */
     enum Signal {
@@ -72,15 +72,15 @@ final class PeerStatusEvolutionTest {
         try (InputStream in = Objects.requireNonNull(
                 PeerStatusEvolutionTest.class.getResourceAsStream("/conformance/evolution/" + file), file)) {
             String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
-            text.lines().skip(1).map(line -> List.of(line.split(",", -1))).forEach(f -> {
-                if (f.get(2).equals(group) && Long.parseLong(f.get(1)) < until) {
+            text.lines().skip(1).map(line -> List.of(line.split(",", -1))).forEach(fields -> {
+                if (fields.get(2).equals(group) && Long.parseLong(fields.get(1)) < until) {
                     add(
-                            byRepetition.computeIfAbsent(f.get(0), r -> new ArrayList<>()),
+                            byRepetition.computeIfAbsent(fields.get(0), r -> new ArrayList<>()),
                             new Change(
-                                    Long.parseLong(f.get(1)),
-                                    f.get(5).equals("True"),
-                                    f.get(6).equals("True"),
-                                    Long.parseLong(f.get(8)) > 1));
+                                    Long.parseLong(fields.get(1)),
+                                    fields.get(5).equals("True"),
+                                    fields.get(6).equals("True"),
+                                    Long.parseLong(fields.get(8)) > 1));
                 }
             });
         }
@@ -103,20 +103,21 @@ final class PeerStatusEvolutionTest {
 
     // ---- simulated series
 
-    private static List<Change> simulateSeries(Signal signal, boolean isLeader, String group, long seed, long until) {
+    private static List<Change> simulateSeries(
+            Signal signal, boolean targetsLeader, String group, long seed, long until) {
         TimingFixture fixture = fixtureWithDistinctLeaders(seed);
         SimServer leader = TimingFixture.requireLeader(fixture.streamLeader());
-        SimServer target = isLeader
+        SimServer target = targetsLeader
                 ? leader
                 : fixture.followers().stream()
                         .filter(s -> s != fixture.metaLeader())
                         .findFirst()
                         .orElseThrow();
-        SimServer client = fixture.followers().stream()
+        SimServer clientServer = fixture.followers().stream()
                 .filter(s -> s != target)
                 .findFirst()
                 .orElseThrow();
-        fixture.publishSteadily(client, 20);
+        fixture.publishSteadily(clientServer, 20);
         fixture.advance(2 * SECOND);
         List<Change> changes = new ArrayList<>();
         long start = fixture.now() + SECOND;
@@ -124,7 +125,7 @@ final class PeerStatusEvolutionTest {
             fixture.advance(start + at * MILLISECOND - fixture.now());
             if (at == 0) {
                 interrupt(fixture, target, signal);
-            } else if (at == DOWNTIME) {
+            } else if (at == DOWNTIME_MILLIS) {
                 recover(fixture, target, signal);
             }
             PeerInfo status =
@@ -168,7 +169,7 @@ final class PeerStatusEvolutionTest {
      */
     private static @Nullable PeerInfo streamPeerStatus(TimingFixture fixture, SimServer peer) {
         SimServer leader = fixture.streamLeader();
-        ClusterInfo info = leader == null || leader == peer ? null : fixture.streamCluster(leader);
+        ClusterInfo info = leader == null || leader == peer ? null : fixture.requestStreamClusterInfo(leader);
         return info == null || info.leader().isEmpty() ? null : findPeer(info.replicas(), peer);
     }
 
@@ -221,7 +222,7 @@ final class PeerStatusEvolutionTest {
         "SIGSTOP, leader, meta, 20000"
     })
     void peerStatusChangesAsInTheRealCluster(Signal signal, String role, String group, long until) throws IOException {
-        boolean isLeader = role.equals("leader");
+        boolean targetsLeader = role.equals("leader");
         String file = "i-evolution-" + signal + "-" + role + "-T3.csv";
         for (List<Change> expected : readRealSeries(file, group, until).values()) {
             boolean wasMetaLeader = group.equals("meta") && expected.get(0).at() > -900;
@@ -230,18 +231,18 @@ final class PeerStatusEvolutionTest {
             }
             for (long seed = 1; seed <= 3; seed++) {
                 compare(
-                        simulateSeries(signal, isLeader, group, seed, until),
+                        simulateSeries(signal, targetsLeader, group, seed, until),
                         expected,
-                        isLeader && group.equals("stream"));
+                        targetsLeader && group.equals("stream"));
             }
         }
     }
 
     /**
-     * Compares two series. If {@code elected}, the first status comes from a new leader, so its time depends on a
+     * Compares two series. If {@code startsWithElection}, the first status comes from a new leader, so its time depends on a
      * random election timeout.
      */
-    private static void compare(List<Change> changes, List<Change> expected, boolean elected) {
+    private static void compare(List<Change> changes, List<Change> expected, boolean startsWithElection) {
         assertThat(changes).as("real %s", expected).hasSameSizeAs(expected);
         for (int i = 0; i < changes.size(); i++) {
             assertThat(changes.get(i).hasSameStatus(expected.get(i)))
@@ -249,7 +250,7 @@ final class PeerStatusEvolutionTest {
                     .isTrue();
             assertThat(Math.abs(changes.get(i).at() - expected.get(i).at()))
                     .as("%s, real %s", changes, expected)
-                    .isLessThanOrEqualTo(elected && i == 0 ? ELECTION_TOLERANCE : TOLERANCE);
+                    .isLessThanOrEqualTo(startsWithElection && i == 0 ? ELECTION_TOLERANCE_MILLIS : TOLERANCE_MILLIS);
         }
     }
 }

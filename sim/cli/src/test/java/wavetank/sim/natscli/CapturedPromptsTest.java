@@ -106,12 +106,12 @@ class CapturedPromptsTest {
 
     /** Returns the distinct colored fragments, in order of appearance. */
     private static Set<String> coloredFragments(String output) {
-        Set<String> pieces = new LinkedHashSet<>();
-        Matcher piece = COLORED_TEXT.matcher(output);
-        while (piece.find()) {
-            pieces.add(piece.group());
+        Set<String> fragments = new LinkedHashSet<>();
+        Matcher fragment = COLORED_TEXT.matcher(output);
+        while (fragment.find()) {
+            fragments.add(fragment.group());
         }
-        return pieces;
+        return fragments;
     }
 
     @Test

@@ -8,7 +8,7 @@ import wavetank.sim.shell.TerminalPrompter;
 /** Program that replays all captured prompt sessions in turn on its own terminal. */
 final class PromptReplayMain {
     /** Marker written after each session. */
-    static final char END = '\u0004';
+    static final char SESSION_END = '\u0004';
 
     private PromptReplayMain() {}
 
@@ -16,7 +16,7 @@ final class PromptReplayMain {
         try (Terminal terminal = TerminalBuilder.builder().system(true).build()) {
             for (PromptCapture session : PromptCapture.all()) {
                 session.replay(new TerminalPrompter(terminal, true), text -> write(terminal, text));
-                write(terminal, String.valueOf(END));
+                write(terminal, String.valueOf(SESSION_END));
             }
         }
     }

@@ -157,7 +157,7 @@ class PseudoTerminalTest {
         private String awaitScreen(String expected, ByteArrayOutputStream output) throws IOException {
             while (true) {
                 int next = stdout.read();
-                if (next < 0 || next == PromptReplayMain.END) {
+                if (next < 0 || next == PromptReplayMain.SESSION_END) {
                     return ScreenEmulator.render(output.toString(StandardCharsets.UTF_8));
                 }
                 output.write(next);

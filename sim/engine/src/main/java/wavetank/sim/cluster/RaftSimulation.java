@@ -229,7 +229,7 @@ public final class RaftSimulation {
     private void setConnected(int server, boolean connected) {
         for (int other = 0; other < spec.servers(); other++) {
             if (other != server && (!connected || isUp(other) || isPaused(other))) {
-                runtime.linkController().connect(server, other, connected);
+                runtime.linkController().setConnected(server, other, connected);
             }
         }
     }

@@ -62,7 +62,7 @@ final class RouteManager {
         if (unreachable || !a.isRunning() || !b.isRunning() || isConnected(a, b)) {
             return;
         }
-        runtime.linkController().connect(a.index(), b.index(), true);
+        runtime.linkController().setConnected(a.index(), b.index(), true);
         transport.onRouteConnected(a.index(), b.index());
         router.interestTable(a.index()).onRouteConnected(b.index());
         router.interestTable(b.index()).onRouteConnected(a.index());
@@ -73,7 +73,7 @@ final class RouteManager {
     /** Closes an open connection at both ends. In-flight messages are lost. */
     void reset(SimServer a, SimServer b) {
         if (isConnected(a, b)) {
-            runtime.linkController().connect(a.index(), b.index(), false);
+            runtime.linkController().setConnected(a.index(), b.index(), false);
             ServerProcess.runOn(a, process -> process.onRouteDisconnected(b));
             ServerProcess.runOn(b, process -> process.onRouteDisconnected(a));
         }
@@ -88,7 +88,7 @@ final class RouteManager {
         if (graceful) {
             runtime.linkController().closeGracefully(ended.index(), peer.index());
         } else {
-            runtime.linkController().connect(ended.index(), peer.index(), false);
+            runtime.linkController().setConnected(ended.index(), peer.index(), false);
         }
         ServerProcess.runOn(peer, process -> process.onRouteDisconnected(ended));
     }

@@ -127,11 +127,11 @@ public final class EventLoop {
     }
 
     /**
-     * Runs {@code action} as an event of {@code group} every {@code period} µs, starting at {@code first}. Each run
+     * Runs {@code action} as an event of {@code group} every {@code period} µs, starting at {@code firstTime}. Each run
      * follows the events that were scheduled earlier for the same time.
      */
-    public void every(long first, long period, int group, Runnable action) {
-        scheduleRepeating(new TaskEvent(first, period, group, action));
+    public void every(long firstTime, long period, int group, Runnable action) {
+        scheduleRepeating(new TaskEvent(firstTime, period, group, action));
     }
 
     private void scheduleRepeating(TaskEvent task) {
@@ -144,7 +144,7 @@ public final class EventLoop {
      * in the past.
      */
     public void runUntil(long time) {
-        runUntilHandled(time, () -> false);
+        runUntilAllowingSkips(time, () -> false);
     }
 
     /**
@@ -158,7 +158,7 @@ public final class EventLoop {
             return true;
         }
         enterSingleStepping();
-        return runUntilDone(time, condition);
+        return runEvents(time, condition);
     }
 
     /** Disables event skipping. */
@@ -173,12 +173,12 @@ public final class EventLoop {
      * Like {@link #runUntil(long, BooleanSupplier)}, but allows events to be skipped. The condition must not depend on
      * the clock or on skippable events.
      */
-    public boolean runUntilHandled(long time, BooleanSupplier condition) {
+    public boolean runUntilAllowingSkips(long time, BooleanSupplier condition) {
         singleStepping = false;
-        return runUntilDone(time, condition);
+        return runEvents(time, condition);
     }
 
-    private boolean runUntilDone(long time, BooleanSupplier condition) {
+    private boolean runEvents(long time, BooleanSupplier condition) {
         assert !running : "the loop is already running";
         running = true;
         try {

@@ -25,10 +25,10 @@ public final class EventQueue {
     private static final int TIME_SHIFT = 15;
 
     private static final int EMPTY_KEY = Integer.MAX_VALUE;
-    private static final long WINDOW = EMPTY_KEY >> TIME_SHIFT;
+    private static final long WINDOW_MICROS = EMPTY_KEY >> TIME_SHIFT;
 
     /** An event due within this many µs justifies starting a new window. */
-    private static final long SHORT_DELAY = WINDOW / 4;
+    private static final long SHORT_DELAY = WINDOW_MICROS / 4;
 
     private final TimingWheel wheel = new TimingWheel();
     private final Event[] slots = new Event[SLOTS];
@@ -81,7 +81,7 @@ public final class EventQueue {
         long offset = event.time - windowStart;
         long rank = rank(event);
         int slot = Integer.numberOfTrailingZeros(freeSlots);
-        if (offset >= WINDOW
+        if (offset >= WINDOW_MICROS
                 || event.schedulingOrder < windowStart
                 || rank < lastRank
                 || serial == 1 << TIME_SHIFT
@@ -112,18 +112,18 @@ public final class EventQueue {
         deferred.next = null;
         lastDeferred = deferred;
         while (event != null) {
-            Event rest = event.next;
+            Event following = event.next;
             event.next = null;
             if (!tryInsertIntoSlot(event)) {
                 placeWithoutSlot(event);
             }
-            event = rest;
+            event = following;
         }
     }
 
     private void placeWithoutSlot(Event event) {
         boolean shortDelay = event.schedulingOrder < event.time && event.time - event.schedulingOrder < SHORT_DELAY;
-        boolean beyondWindow = event.time - windowStart >= WINDOW;
+        boolean beyondWindow = event.time - windowStart >= WINDOW_MICROS;
         if (event.schedulingOrder < windowStart || (beyondWindow && !shortDelay)) {
             wheel.schedule(event);
         } else if (Integer.bitCount(~freeSlots) == SLOTS || (!beyondWindow && rank(event) < lastRank)) {
@@ -148,24 +148,26 @@ public final class EventQueue {
     }
 
     private int firstKeyAt(long time) {
-        return (int) Math.max(0, Math.min(time - windowStart, WINDOW)) << TIME_SHIFT;
+        return (int) Math.max(0, Math.min(time - windowStart, WINDOW_MICROS)) << TIME_SHIFT;
     }
 
     /** Removes and returns the next event if it is due at or before {@code limit}; otherwise returns null. */
     public @Nullable Event poll(long limit) {
         return minKey < wheelKeyBound && slots[minKey & (SLOTS - 1)].time <= limit
                 ? removeFirstSlotted()
-                : pollBoth(limit);
+                : pollSlotsAndWheel(limit);
     }
 
-    private @Nullable Event pollBoth(long limit) {
+    private @Nullable Event pollSlotsAndWheel(long limit) {
         placeDeferred();
         Event slotted = slots[minKey & (SLOTS - 1)];
         if (minKey == EMPTY_KEY || slotted.time > limit) {
             return wheel.poll(limit);
         }
-        Event other = wheel.peek(slotted.time);
-        Event next = other == null || TimingWheel.isBefore(slotted, other) ? removeFirstSlotted() : wheel.take(other);
+        Event wheelEvent = wheel.peek(slotted.time);
+        Event next = wheelEvent == null || TimingWheel.isBefore(slotted, wheelEvent)
+                ? removeFirstSlotted()
+                : wheel.take(wheelEvent);
         wheelKeyBound = firstKeyAt(wheel.earliestPossibleTime());
         return next;
     }
@@ -175,8 +177,8 @@ public final class EventQueue {
         int slot = minKey & (SLOTS - 1);
         keys[slot] = EMPTY_KEY;
         freeSlots |= 1 << slot;
-        int front = minOfEight(keys, 0);
-        minKey = freeSlots >> SLOTS / 2 == -1 ? front : Math.min(front, minOfEight(keys, SLOTS / 2));
+        int lowerHalfMin = minOfEight(keys, 0);
+        minKey = freeSlots >> SLOTS / 2 == -1 ? lowerHalfMin : Math.min(lowerHalfMin, minOfEight(keys, SLOTS / 2));
         return slots[slot];
     }
 

@@ -118,9 +118,9 @@ final class TimingWheel {
 
     /** Removes the event returned by {@link #peek}. */
     Event take(Event event) {
-        Event rest = event.next;
-        head.next = rest;
-        if (rest == null) {
+        Event following = event.next;
+        head.next = following;
+        if (following == null) {
             last = head;
         }
         if (event == lastInserted) {
@@ -181,24 +181,24 @@ final class TimingWheel {
         }
         listedUntil = end;
         lastInserted = head;
-        Event kept = head;
-        Event rest = head.next;
-        while (rest != null && rest.time <= end) {
-            kept = rest;
-            rest = rest.next;
+        Event lastKept = head;
+        Event firstMoved = head.next;
+        while (firstMoved != null && firstMoved.time <= end) {
+            lastKept = firstMoved;
+            firstMoved = firstMoved.next;
         }
-        kept.next = null;
-        last = kept;
-        placeAll(rest);
+        lastKept.next = null;
+        last = lastKept;
+        placeAll(firstMoved);
     }
 
     private void placeAll(@Nullable Event chain) {
         Event event = chain;
         while (event != null) {
-            Event rest = event.next;
+            Event following = event.next;
             event.next = null;
             place(event);
-            event = rest;
+            event = following;
         }
     }
 
@@ -218,14 +218,14 @@ final class TimingWheel {
         int level = levelOf(event.time);
         int digit = (int) (event.time >>> level * BITS_PER_LEVEL) & (SLOTS - 1);
         int slot = level * SLOTS + digit;
-        Event end = tail[slot];
-        if (end == null) {
+        Event slotTail = tail[slot];
+        if (slotTail == null) {
             event.next = event;
             occupied[level] |= 1L << digit;
             occupiedLevels |= 1 << level;
         } else {
-            event.next = end.next;
-            end.next = event;
+            event.next = slotTail.next;
+            slotTail.next = event;
         }
         tail[slot] = event;
     }
@@ -246,7 +246,7 @@ final class TimingWheel {
             return false;
         }
         clock = start;
-        Event chain = take(level, digit);
+        Event chain = removeSlotEvents(level, digit);
         boolean shortChain = isShortChain(chain);
         listedUntil = shortChain || level == 0 ? endOfSlot(start, level) : start - 1;
         placeAll(shortChain || level > 0 ? chain : mergeSort(chain));
@@ -256,12 +256,12 @@ final class TimingWheel {
     /** Returns the first time covered by a future slot. */
     private long startOf(int level, int digit) {
         int shift = level * BITS_PER_LEVEL;
-        long above = shift + BITS_PER_LEVEL >= 63 ? 0 : clock & (-1L << shift + BITS_PER_LEVEL);
-        return above | (long) digit << shift;
+        long higherDigits = shift + BITS_PER_LEVEL >= 63 ? 0 : clock & (-1L << shift + BITS_PER_LEVEL);
+        return higherDigits | (long) digit << shift;
     }
 
     /** Empties a slot and returns its events, linked in insertion order. */
-    private Event take(int level, int digit) {
+    private Event removeSlotEvents(int level, int digit) {
         int slot = level * SLOTS + digit;
         Event end = tail[slot];
         assert end != null : slot;
@@ -288,8 +288,8 @@ final class TimingWheel {
 
     /** Sorts a chain of events. A slot holds them in insertion order, which may interleave many groups. */
     private static Event mergeSort(Event chain) {
-        Event half = split(chain);
-        return half == null ? chain : merge(mergeSort(chain), mergeSort(half));
+        Event secondHalf = split(chain);
+        return secondHalf == null ? chain : merge(mergeSort(chain), mergeSort(secondHalf));
     }
 
     /** Splits a chain in the middle and returns the second half, or null if the chain has one event. */
@@ -300,9 +300,9 @@ final class TimingWheel {
             middle = middle.next;
             end = end.next.next;
         }
-        Event half = middle.next;
+        Event secondHalf = middle.next;
         middle.next = null;
-        return half;
+        return secondHalf;
     }
 
     private static Event merge(Event left, Event right) {

@@ -20,14 +20,14 @@ class EventLoopTest {
         public void afterTask() {}
     });
 
-    private void scheduleRecord(long time, String label) {
+    private void scheduleLabeledTask(long time, String label) {
         loop.at(time, () -> executed.add(label + " at " + loop.now()));
     }
 
     @Test
     void runUntilStopsAtTheGivenTime() {
-        scheduleRecord(10, "first");
-        scheduleRecord(11, "second");
+        scheduleLabeledTask(10, "first");
+        scheduleLabeledTask(11, "second");
         loop.runUntil(10);
         assertThat(executed).containsExactly("first at 10");
         assertThat(loop.now()).isEqualTo(10);
@@ -36,13 +36,13 @@ class EventLoopTest {
     @Test
     void pastTimeDoesNotMoveClockBackwards() {
         loop.runUntil(100);
-        scheduleRecord(100, "now");
+        scheduleLabeledTask(100, "now");
         loop.runUntil(40);
         loop.step(40);
         assertThat(loop.runUntil(40, () -> false)).isFalse();
         assertThat(loop.now()).isEqualTo(100);
         assertThat(executed).isEmpty();
-        scheduleRecord(101, "soon");
+        scheduleLabeledTask(101, "soon");
         loop.runUntil(200);
         assertThat(executed).containsExactly("now at 100", "soon at 101");
     }
@@ -75,7 +75,7 @@ class EventLoopTest {
     @Test
     void rejectsEventInThePast() {
         loop.runUntil(10);
-        assertThatThrownBy(() -> scheduleRecord(9, "late"))
+        assertThatThrownBy(() -> scheduleLabeledTask(9, "late"))
                 .isInstanceOf(AssertionError.class)
                 .hasMessageContaining("9 < 10");
     }

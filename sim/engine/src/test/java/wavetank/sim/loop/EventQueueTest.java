@@ -49,7 +49,7 @@ class EventQueueTest {
             return delay >= 0;
         }
 
-        long within() {
+        long pollAheadMicros() {
             return -delay - 1;
         }
     }
@@ -83,7 +83,7 @@ class EventQueueTest {
                 queue.schedule(event);
                 model.heap.add(event);
             } else {
-                long limit = now + operation.within();
+                long limit = now + operation.pollAheadMicros();
                 Event polled = queue.poll(limit);
                 assertThat(polled).isSameAs(model.poll(limit));
                 now = polled == null ? limit : polled.time;
@@ -100,7 +100,7 @@ class EventQueueTest {
     @Property(tries = 300)
     void keepsOrderOfFewPendingEventsOverLongRun(
             @ForAll long seed,
-            @ForAll @IntRange(min = 1, max = 20) int pending,
+            @ForAll @IntRange(min = 1, max = 20) int maxPending,
             @ForAll @IntRange(max = 15) int scale,
             @ForAll @IntRange(min = 1, max = 2) int groups) {
         SplittableRandom random = new SplittableRandom(seed);
@@ -108,7 +108,7 @@ class EventQueueTest {
         Model model = new Model();
         long now = 0;
         for (int number = 0; number < 6_000; ) {
-            if (model.heap.size() < pending && (model.heap.isEmpty() || random.nextInt(3) > 0)) {
+            if (model.heap.size() < maxPending && (model.heap.isEmpty() || random.nextInt(3) > 0)) {
                 NumberedEvent event = new NumberedEvent(now + (random.nextLong(4) << scale), number++);
                 event.schedulingOrder = random.nextInt(1_000) == 0 ? event.time : now;
                 event.group = random.nextInt(groups);
@@ -128,13 +128,13 @@ class EventQueueTest {
      */
     @Property(tries = 200)
     void keepsOrderOfBursts(
-            @ForAll @LongRange(max = 5_000) long moment,
+            @ForAll @LongRange(max = 5_000) long burstTime,
             @ForAll @Size(min = 40, max = 400) List<@IntRange(max = 9) Integer> groups) {
         EventQueue queue = new EventQueue();
         Model model = new Model();
         int number = 0;
         for (int group : groups) {
-            NumberedEvent event = new NumberedEvent(moment + group % 2, number++);
+            NumberedEvent event = new NumberedEvent(burstTime + group % 2, number++);
             event.group = group;
             queue.schedule(event);
             model.heap.add(event);
@@ -186,7 +186,7 @@ class EventQueueTest {
     }
 
     @Test
-    void eventsOfOneTimeKeepTheirOrderThroughEveryLevel() {
+    void simultaneousEventsKeepTheirOrderOnEveryWheelLevel() {
         for (long time = 1; time < 1L << 60; time *= 2) {
             EventQueue queue = new EventQueue();
             List<Event> scheduled = new ArrayList<>();

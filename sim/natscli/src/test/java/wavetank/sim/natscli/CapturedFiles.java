@@ -16,7 +16,7 @@ import wavetank.sim.testdata.GoldenFiles;
 final class CapturedFiles implements CliFileSystem {
     private static final CliFileSystem LOCAL = CliFileSystem.local();
     private static final String DATA_DIRECTORY = "/data/";
-    private static final String NOTE = DATA_DIRECTORY + "note.txt";
+    private static final String NOTE_FILE = DATA_DIRECTORY + "note.txt";
     private static final String BACKUPS = "natscli/oracle/28-backups/files/";
     private static final Path TEST_DATA = testDataRoot();
 
@@ -41,7 +41,7 @@ final class CapturedFiles implements CliFileSystem {
 
     @Override
     public boolean exists(String path) {
-        return absolutePath(path).equals(NOTE)
+        return absolutePath(path).equals(NOTE_FILE)
                 || LOCAL.exists(path)
                 || absolutePath(path).startsWith(DATA_DIRECTORY) && LOCAL.exists(fixturePath(path));
     }
@@ -75,7 +75,7 @@ final class CapturedFiles implements CliFileSystem {
 
     @Override
     public byte[] readBytes(String path) throws IOException {
-        return absolutePath(path).equals(NOTE)
+        return absolutePath(path).equals(NOTE_FILE)
                 ? "one\ntwo\n".getBytes(StandardCharsets.UTF_8)
                 : LOCAL.readBytes(fixturePath(path));
     }

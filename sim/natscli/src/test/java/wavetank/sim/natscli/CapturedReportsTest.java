@@ -40,13 +40,13 @@ import wavetank.sim.natscli.stream.StreamReport;
  *   <li>The older versions compute some ages from the client's clock after the last response. See
  *       {@link #CLIENT_DELAYS}.
  *   <li>The round-trip times of {@code server list} are recorded only in its output. See {@link #serverList}.
- *   <li>A leader report lists servers with equal counts in random order. See {@link #RANDOM_ORDER}.
+ *   <li>A leader report lists servers with equal counts in random order. See {@link #RANDOM_ORDER_CAPTURES}.
  *   <li>Four terminal captures lost their trailing blank line. See {@link #TERMINAL_CAPTURES}.
  * </ul>
  */
 final class CapturedReportsTest {
-    private static final int CAPTURES = 553;
-    private static final int SYNTHETIC_CAPTURES = 80;
+    private static final int CAPTURE_COUNT = 553;
+    private static final int SYNTHETIC_CAPTURE_COUNT = 80;
 
     /**
      * Candidate delays between the server's timestamp and the client's clock reading. One delay must explain all ages
@@ -57,7 +57,8 @@ final class CapturedReportsTest {
             .mapToObj(Duration::ofMillis)
             .toList();
 
-    private static final Set<String> RANDOM_ORDER = Set.of("oracle/03-reports-many-streams/008-stream-report-leaders");
+    private static final Set<String> RANDOM_ORDER_CAPTURES =
+            Set.of("oracle/03-reports-many-streams/008-stream-report-leaders");
 
     private static final Set<String> TERMINAL_CAPTURES = Set.of(
             "oracle/01-docs-supercluster/016-stream-info-select-prompt",
@@ -72,14 +73,14 @@ final class CapturedReportsTest {
             counts.merge(capture.command() + ", " + capture.style().optionName(), 1, Integer::sum);
         }
         System.out.println("captured reports compared: " + ReportCapture.all().size() + " " + counts);
-        assertThat(ReportCapture.all()).hasSize(CAPTURES);
-        assertThat(ReportCapture.synthetic()).hasSize(SYNTHETIC_CAPTURES);
+        assertThat(ReportCapture.all()).hasSize(CAPTURE_COUNT);
+        assertThat(ReportCapture.synthetic()).hasSize(SYNTHETIC_CAPTURE_COUNT);
     }
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("captures")
     void matchesCapturedOutput(ReportCapture capture) {
-        if (RANDOM_ORDER.contains(capture.name())) {
+        if (RANDOM_ORDER_CAPTURES.contains(capture.name())) {
             assertThat(render(capture, Duration.ZERO).lines())
                     .containsExactlyInAnyOrderElementsOf(
                             capture.output().lines().toList());
@@ -248,9 +249,9 @@ final class CapturedReportsTest {
         for (ApiResponse.Jsz reply : capture.responses(ApiResponse.Jsz.class)) {
             replies.add(capture.style() == CliStyle.CLASSIC ? asDecodedByClassicCli(reply) : reply);
         }
-        String last = capture.arguments().get(capture.arguments().size() - 1);
-        if (last.matches("\\d+")) {
-            replies = replies.subList(0, Integer.parseInt(last));
+        String lastArgument = capture.arguments().get(capture.arguments().size() - 1);
+        if (lastArgument.matches("\\d+")) {
+            replies = replies.subList(0, Integer.parseInt(lastArgument));
         }
         JetStreamReport.Options options = JetStreamReport.Options.DEFAULT
                 .forAccount(capture.flagValue("--account"))
@@ -286,8 +287,8 @@ final class CapturedReportsTest {
         List<PingReply> replies = new ArrayList<>();
         for (ApiResponse.Statsz response : capture.responses(ApiResponse.Statsz.class)) {
             long rtt = capturedRtt(capture, response.server().name());
-            boolean exact = capture.style() == CliStyle.CLASSIC;
-            replies.add(new PingReply(withDelay(response, clientDelay), exact ? rtt : rtt + replies.size()));
+            boolean rttIsUnrounded = capture.style() == CliStyle.CLASSIC;
+            replies.add(new PingReply(withDelay(response, clientDelay), rttIsUnrounded ? rtt : rtt + replies.size()));
         }
         ServerListReport.Options options = new ServerListReport.Options(
                 parseListSort(capture.flagValue("--sort")),
@@ -316,8 +317,8 @@ final class CapturedReportsTest {
         Matcher row = Pattern.compile("(?m)^[│|] " + Pattern.quote(server) + " .* ([0-9.]+)(ms|µs|s) +[│|]$")
                 .matcher(capture.output());
         assertThat(row.find()).as("row of %s", server).isTrue();
-        double unit = row.group(2).equals("ms") ? 1e6 : row.group(2).equals("s") ? 1e9 : 1e3;
-        return Math.round(Double.parseDouble(row.group(1)) * unit);
+        double nanosPerUnit = row.group(2).equals("ms") ? 1e6 : row.group(2).equals("s") ? 1e9 : 1e3;
+        return Math.round(Double.parseDouble(row.group(1)) * nanosPerUnit);
     }
 
     private static ApiResponse.Statsz withDelay(ApiResponse.Statsz response, Duration delay) {

@@ -19,7 +19,7 @@ import wavetank.sim.testdata.GoldenFiles;
 
 /** Compares the help pages byte for byte with natscli v0.4.0, and with the older page in the NATS documentation. */
 class HelpPagesTest {
-    private static final int UNSIMULATED_COMMANDS = 33;
+    private static final int UNSIMULATED_COMMAND_COUNT = 33;
 
     @ParameterizedTest
     @ValueSource(
@@ -163,7 +163,7 @@ class HelpPagesTest {
                 .allSatisfy(page -> assertThat(page.lines()).allMatch(HelpPagesTest::fits))
                 .noneMatch(page -> page.contains(" [<args>...]\n"))
                 .filteredOn(page -> page.equals("This command is not simulated.\n"))
-                .hasSize(UNSIMULATED_COMMANDS);
+                .hasSize(UNSIMULATED_COMMAND_COUNT);
     }
 
     /** Returns whether a line fits. As in the real CLI, a single long word may overflow. */

@@ -22,7 +22,7 @@ import wavetank.sim.testdata.GoldenFiles;
  * @param keys the keys sent at each screen except the last
  */
 public record PromptCapture(CommandCapture capture, List<String> screens, List<String> keys) {
-    private static final Pattern BLOCK =
+    private static final Pattern SCREEN_HEADER =
             Pattern.compile("(?m)^===== (?:screen before answer \\d+; keys sent: '(.*)'|final screen)\n");
 
     /** Matches a screen at which a key was sent after the last prompt. The terminal echoed it as a blank line. */
@@ -41,15 +41,15 @@ public record PromptCapture(CommandCapture capture, List<String> screens, List<S
         String text = GoldenFiles.read(resource(capture, ".prompts.txt"));
         List<String> screens = new ArrayList<>();
         List<String> keys = new ArrayList<>();
-        Matcher block = BLOCK.matcher(text);
+        Matcher header = SCREEN_HEADER.matcher(text);
         int start = -1;
-        while (block.find()) {
+        while (header.find()) {
             if (start >= 0) {
-                screens.add(text.substring(start, block.start()).stripTrailing());
+                screens.add(text.substring(start, header.start()).stripTrailing());
             }
-            start = block.end();
-            if (block.group(1) != null) {
-                keys.add(block.group(1).replace("\\r", "\r").replace("\\x03", "\u0003"));
+            start = header.end();
+            if (header.group(1) != null) {
+                keys.add(header.group(1).replace("\\r", "\r").replace("\\x03", "\u0003"));
             }
         }
         screens.add(text.substring(start).stripTrailing());
@@ -90,9 +90,9 @@ public record PromptCapture(CommandCapture capture, List<String> screens, List<S
     }
 
     /** Joins and masks screens for comparison. Drops the final screen of a capture with known differences. */
-    String normalize(List<String> actual) {
+    String normalize(List<String> rawScreens) {
         boolean includeLast = !KnownCaptureDifferences.reasonsByCapture().containsKey(capture.name());
-        return actual.subList(0, actual.size() - (includeLast ? 0 : 1)).stream()
+        return rawScreens.subList(0, rawScreens.size() - (includeLast ? 0 : 1)).stream()
                 .filter(screen -> !isAfterLastPrompt(screen))
                 .map(PromptCapture::mask)
                 .collect(joining("\n=====\n"));

@@ -32,7 +32,7 @@ import wavetank.sim.wire.HeaderBlock;
  * advances the clock to the time of the captured one.
  */
 final class ReplayConnection implements CliConnection {
-    private record Listener(String subject, Consumer<Message> listener) {}
+    private record Subscription(String subject, Consumer<Message> listener) {}
 
     private record Timer(Instant time, Runnable task) {}
 
@@ -43,14 +43,14 @@ final class ReplayConnection implements CliConnection {
     private static final String BINARY_FIELD = "_base64";
 
     private final Deque<JsonNode> exchanges;
-    private final Deque<JsonNode> messages;
+    private final Deque<JsonNode> unsolicitedMessages;
     private final Map<String, Long> rtts;
     private final String capturedOutput;
     private final boolean strict;
     private final List<String> deviations = new ArrayList<>();
-    private final List<Listener> listeners = new ArrayList<>();
+    private final List<Subscription> subscriptions = new ArrayList<>();
     private final List<Timer> timers = new ArrayList<>();
-    private final Deque<Message> responses = new ArrayDeque<>();
+    private final Deque<Message> directGetResponses = new ArrayDeque<>();
     private String inbox = "";
     private final Instant start;
     private Instant now;
@@ -64,7 +64,7 @@ final class ReplayConnection implements CliConnection {
      */
     ReplayConnection(CommandCapture capture, boolean strict, Map<String, Long> rtts) {
         this.exchanges = new ArrayDeque<>(capture.exchanges());
-        this.messages = new ArrayDeque<>(capture.unsolicited());
+        this.unsolicitedMessages = new ArrayDeque<>(capture.unsolicited());
         this.capturedOutput = capture.output();
         this.strict = strict;
         this.rtts = rtts;
@@ -116,8 +116,10 @@ final class ReplayConnection implements CliConnection {
      * Extracts a number from the captured output; empty if the output has none, in which case its value is irrelevant.
      */
     private OptionalLong findInOutput(String regex) {
-        Matcher found = Pattern.compile(regex).matcher(capturedOutput);
-        return found.find() ? OptionalLong.of(Long.parseLong(found.group(1).replace(",", ""))) : OptionalLong.empty();
+        Matcher matcher = Pattern.compile(regex).matcher(capturedOutput);
+        return matcher.find()
+                ? OptionalLong.of(Long.parseLong(matcher.group(1).replace(",", "")))
+                : OptionalLong.empty();
     }
 
     @Override
@@ -127,8 +129,8 @@ final class ReplayConnection implements CliConnection {
         if (exchange == null) {
             return new RequestResult.NoResponders();
         }
-        if (subject.contains(".CONSUMER.MSG.NEXT.") && !messages.isEmpty()) {
-            return new RequestResult.Success(toPulledMessage(messages.remove()));
+        if (subject.contains(".CONSUMER.MSG.NEXT.") && !unsolicitedMessages.isEmpty()) {
+            return new RequestResult.Success(toPulledMessage(unsolicitedMessages.remove()));
         }
         JsonNode response = exchange.path("responses").path(0);
         if (response.isMissingNode() || isExpired(response)) {
@@ -137,7 +139,7 @@ final class ReplayConnection implements CliConnection {
         }
         return isNoResponders(response)
                 ? new RequestResult.NoResponders()
-                : new RequestResult.Success(toReply(response));
+                : new RequestResult.Success(toMessageWithRtt(response));
     }
 
     @Override
@@ -150,10 +152,11 @@ final class ReplayConnection implements CliConnection {
         if (subject.contains(".CONSUMER.MSG.NEXT.")) {
             // The capture holds each message twice, because it matched two subscriptions of the client.
             Map<String, Message> pulled = new LinkedHashMap<>();
-            messages.forEach(message -> pulled.putIfAbsent(toMessage(message).reply(), toMessage(message)));
+            unsolicitedMessages.forEach(
+                    message -> pulled.putIfAbsent(toMessage(message).reply(), toMessage(message)));
             replies.addAll(pulled.values());
         }
-        exchange.path("responses").forEach(response -> replies.add(toReply(response)));
+        exchange.path("responses").forEach(response -> replies.add(toMessageWithRtt(response)));
         if (replies.isEmpty()) {
             now = now.plus(Duration.ofNanos(limits.timeoutMicros() * 1_000));
         }
@@ -173,7 +176,7 @@ final class ReplayConnection implements CliConnection {
                 JsonNode last = null;
                 for (JsonNode response : exchange.path("responses")) {
                     if (!response.equals(last)) {
-                        responses.add(toResponse(response));
+                        directGetResponses.add(toMessageWithStatus(response));
                     }
                     last = response;
                 }
@@ -181,7 +184,7 @@ final class ReplayConnection implements CliConnection {
         }
     }
 
-    private static Message toResponse(JsonNode response) {
+    private static Message toMessageWithStatus(JsonNode response) {
         Message message = toMessage(JSON.createObjectNode().set("payload", response));
         String block = response.path("_headers").asString("");
         return block.matches("(?s)NATS/1.0 \\d{3}.*")
@@ -191,9 +194,9 @@ final class ReplayConnection implements CliConnection {
 
     @Override
     public Runnable subscribe(String subject, String queue, Consumer<Message> listener) {
-        Listener entry = new Listener(subject, listener);
-        listeners.add(entry);
-        return () -> listeners.remove(entry);
+        Subscription entry = new Subscription(subject, listener);
+        subscriptions.add(entry);
+        return () -> subscriptions.remove(entry);
     }
 
     /** Delivers all messages that the real CLI received while it was subscribed. */
@@ -206,18 +209,21 @@ final class ReplayConnection implements CliConnection {
     @Override
     public void await(BooleanSupplier done, long micros) {
         Instant end = now.plus(Duration.ofNanos(micros * 1_000));
-        while (!done.getAsBoolean() && !listeners.isEmpty() && (!responses.isEmpty() || !messages.isEmpty())) {
-            if (!responses.isEmpty()) {
-                deliver(inbox, responses.remove());
+        while (!done.getAsBoolean()
+                && !subscriptions.isEmpty()
+                && (!directGetResponses.isEmpty() || !unsolicitedMessages.isEmpty())) {
+            if (!directGetResponses.isEmpty()) {
+                deliver(inbox, directGetResponses.remove());
                 continue;
             }
-            Instant arrival = start.plusMillis(messages.element().path("t_ms").asLong());
+            Instant arrival =
+                    start.plusMillis(unsolicitedMessages.element().path("t_ms").asLong());
             if (arrival.isAfter(end)) {
                 return;
             }
             now = arrival.isAfter(now) ? arrival : now;
             fireDueTimers();
-            JsonNode message = messages.remove();
+            JsonNode message = unsolicitedMessages.remove();
             deliver(message.path("subject").asString(), toMessage(message));
         }
     }
@@ -227,13 +233,13 @@ final class ReplayConnection implements CliConnection {
      * name differs between runs, so both go to the only subscription even if the subject does not match.
      */
     private void deliver(String subject, Message message) {
-        List<Listener> matching = listeners.stream()
+        List<Subscription> matching = subscriptions.stream()
                 .filter(entry -> Subjects.matches(entry.subject(), subject))
                 .toList();
         boolean routeToOnlyListener = matching.isEmpty()
-                && listeners.size() == 1
+                && subscriptions.size() == 1
                 && (message.reply().startsWith("$JS.ACK.") || subject.startsWith("_INBOX."));
-        (routeToOnlyListener ? List.copyOf(listeners) : matching)
+        (routeToOnlyListener ? List.copyOf(subscriptions) : matching)
                 .forEach(entry -> entry.listener().accept(message));
     }
 
@@ -289,8 +295,8 @@ final class ReplayConnection implements CliConnection {
             deviations.add("unexpected request: " + subject);
             return null;
         }
-        Instant sent = start.plusMillis(exchange.path("t_ms").asLong());
-        now = sent.isAfter(now) ? sent : now;
+        Instant sentAt = start.plusMillis(exchange.path("t_ms").asLong());
+        now = sentAt.isAfter(now) ? sentAt : now;
         if (strict) {
             compare(exchange, subject, body);
         }
@@ -372,10 +378,10 @@ final class ReplayConnection implements CliConnection {
         }
     }
 
-    private Message toReply(JsonNode response) {
+    private Message toMessageWithRtt(JsonNode response) {
         JsonNode body = response.has("_payload") ? response.get("_payload") : response;
         long rttMicros = rtts.getOrDefault(body.path("server").path("name").asString(""), 0L);
-        Headers headers = toResponse(response).headers();
+        Headers headers = toMessageWithStatus(response).headers();
         String text = body.isString() ? body.asString() : body.isNull() ? "" : body.toString();
         return new Message(headers, Payload.of(text), "", "", rttMicros);
     }

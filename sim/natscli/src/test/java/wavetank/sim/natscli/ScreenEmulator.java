@@ -7,9 +7,9 @@ import java.util.regex.Pattern;
 
 /** A minimal terminal emulator with unlimited width and height that ignores colors. */
 public final class ScreenEmulator {
-    private static final Pattern SEQUENCE = Pattern.compile("\u001b(?:\\[\\??([0-9;]*)([A-Za-z])|([78]))");
+    private static final Pattern CONTROL_SEQUENCE = Pattern.compile("\u001b(?:\\[\\??([0-9;]*)([A-Za-z])|([78]))");
 
-    private static final int TAB = 8;
+    private static final int TAB_WIDTH = 8;
 
     private final List<StringBuilder> rows = new ArrayList<>();
     private int row;
@@ -25,7 +25,7 @@ public final class ScreenEmulator {
     }
 
     private void feed(String output) {
-        Matcher sequence = SEQUENCE.matcher(output);
+        Matcher sequence = CONTROL_SEQUENCE.matcher(output);
         int index = 0;
         while (index < output.length()) {
             if (output.charAt(index) == '\u001b' && sequence.find(index) && sequence.start() == index) {
@@ -44,9 +44,9 @@ public final class ScreenEmulator {
             row++;
             column = 0;
         } else if (c == '\t') {
-            column += TAB - column % TAB;
+            column += TAB_WIDTH - column % TAB_WIDTH;
         } else {
-            StringBuilder line = line(column);
+            StringBuilder line = paddedLine(column);
             if (line.length() == column) {
                 line.append(c);
             } else {
@@ -57,7 +57,7 @@ public final class ScreenEmulator {
     }
 
     /** Returns the cursor's row, padded to at least the given length. */
-    private StringBuilder line(int length) {
+    private StringBuilder paddedLine(int length) {
         while (rows.size() <= row) {
             rows.add(new StringBuilder());
         }
@@ -81,7 +81,9 @@ public final class ScreenEmulator {
             case "C" -> column += Math.max(1, n);
             case "D" -> column = Math.max(0, column - Math.max(1, n));
             case "G" -> column = Math.max(0, n - 1);
-            case "K" -> line(0).setLength(n == 2 ? 0 : Math.min(column, line(0).length()));
+            case "K" ->
+                paddedLine(0)
+                        .setLength(n == 2 ? 0 : Math.min(column, paddedLine(0).length()));
             case "f" -> {} // the CLI uses it only to measure the screen, and then restores the cursor
             case "h", "l", "m", "n" -> {}
             default ->

@@ -29,7 +29,7 @@ class StylesAndErrorsTest {
     private SortedMap<String, String> variables = new TreeMap<>();
     private String context = "";
     private Duration elapsed = Duration.ZERO;
-    private final List<Dialer.Target> dialed = new ArrayList<>();
+    private final List<Dialer.Target> dialedTargets = new ArrayList<>();
 
     /** Runs a command against the responses of a capture and returns the exit status. */
     private int run(String capture, String... args) {
@@ -41,7 +41,7 @@ class StylesAndErrorsTest {
         Instant start = connection.now();
         Prompter prompter = promptInputs.isEmpty() ? Prompter.none() : new ScriptedPrompter(promptInputs, out::append);
         Dialer dialer = target -> {
-            dialed.add(target);
+            dialedTargets.add(target);
             return connection;
         };
         int exit = NatsCli.run(
@@ -229,7 +229,7 @@ class StylesAndErrorsTest {
         variables.put("NATS_USER", "bob");
         variables.put("NATS_URL", "nats://n2-c1");
         run("01-docs-supercluster/019-stream-ls-names", "stream", "ls", "--names");
-        assertThat(dialed)
+        assertThat(dialedTargets)
                 .extracting(Dialer.Target::user, Dialer.Target::password, Dialer.Target::servers)
                 .containsExactly(
                         tuple("admin", "s3cr3t!", ""),
@@ -272,7 +272,7 @@ class StylesAndErrorsTest {
         assertThat(out)
                 .hasToString(
                         "The selected context \"\" was not found, unselecting it\n\nnats: error: context not found\n");
-        assertThat(dialed).isEmpty();
+        assertThat(dialedTargets).isEmpty();
     }
 
     @Test
@@ -345,6 +345,6 @@ class StylesAndErrorsTest {
         assertThat(run("01-docs-supercluster/019-stream-ls-names", "schema", "ls"))
                 .isEqualTo(1);
         assertThat(out).hasToString("nats: error: the schema command is not simulated\n");
-        assertThat(dialed).isEmpty();
+        assertThat(dialedTargets).isEmpty();
     }
 }

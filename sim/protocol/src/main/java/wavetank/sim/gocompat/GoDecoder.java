@@ -147,13 +147,13 @@ public final class GoDecoder {
         return value;
     }
 
-    private Object readStringEnum(Object value, GoType.StringEnum unmarshaler) {
-        if (value instanceof String text && unmarshaler.values().contains(text)) {
+    private Object readStringEnum(Object value, GoType.StringEnum enumType) {
+        if (value instanceof String text && enumType.values().contains(text)) {
             return text;
         }
         boolean isString = value instanceof String || value == JsonNull.NULL;
         throw new UnmarshalerException(
-                isString ? unmarshaler.unknownValueError() : typeError(jsonTypeOf(value), unmarshaler));
+                isString ? enumType.unknownValueError() : typeError(jsonTypeOf(value), enumType));
     }
 
     private JsonObject readStruct(JsonObject object, GoType.Struct type) {

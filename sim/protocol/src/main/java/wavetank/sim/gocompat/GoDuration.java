@@ -24,15 +24,15 @@ public final class GoDuration {
     public static String formatUptime(long nanos) {
         long seconds = nanos / NANOS_PER_SECOND;
         StringBuilder text = new StringBuilder();
-        boolean started = append(text, seconds / SECONDS_PER_YEAR, 'y', false);
-        started = append(text, seconds % SECONDS_PER_YEAR / SECONDS_PER_DAY, 'd', started);
-        started = append(text, seconds % SECONDS_PER_DAY / SECONDS_PER_HOUR, 'h', started);
-        append(text, seconds % SECONDS_PER_HOUR / SECONDS_PER_MINUTE, 'm', started);
+        boolean hasLargerUnit = appendUnit(text, seconds / SECONDS_PER_YEAR, 'y', false);
+        hasLargerUnit = appendUnit(text, seconds % SECONDS_PER_YEAR / SECONDS_PER_DAY, 'd', hasLargerUnit);
+        hasLargerUnit = appendUnit(text, seconds % SECONDS_PER_DAY / SECONDS_PER_HOUR, 'h', hasLargerUnit);
+        appendUnit(text, seconds % SECONDS_PER_HOUR / SECONDS_PER_MINUTE, 'm', hasLargerUnit);
         return text.append(seconds % SECONDS_PER_MINUTE).append('s').toString();
     }
 
-    private static boolean append(StringBuilder text, long value, char unit, boolean always) {
-        if (value > 0 || always) {
+    private static boolean appendUnit(StringBuilder text, long value, char unit, boolean evenIfZero) {
+        if (value > 0 || evenIfZero) {
             text.append(value).append(unit);
             return true;
         }

@@ -87,28 +87,28 @@ public final class GoStrconv {
             throws InvalidNumberException {
         String lower = digits.toLowerCase(Locale.ROOT);
         int radix = 10;
-        String rest = lower;
+        String unprefixed = lower;
         if (lower.startsWith("0x")) {
             radix = 16;
-            rest = lower.substring(2);
+            unprefixed = lower.substring(2);
         } else if (lower.startsWith("0b")) {
             radix = 2;
-            rest = lower.substring(2);
+            unprefixed = lower.substring(2);
         } else if (lower.startsWith("0o")) {
             radix = 8;
-            rest = lower.substring(2);
+            unprefixed = lower.substring(2);
         } else if (lower.length() > 1 && lower.startsWith("0")) {
             radix = 8;
-            rest = lower.substring(1);
+            unprefixed = lower.substring(1);
         }
-        for (int i = 0; i < rest.length(); i++) {
-            if (Character.digit(rest.charAt(i), radix) < 0) {
+        for (int i = 0; i < unprefixed.length(); i++) {
+            if (Character.digit(unprefixed.charAt(i), radix) < 0) {
                 throw new InvalidNumberException(function, text, "invalid syntax");
             }
         }
-        if (rest.isEmpty()) {
+        if (unprefixed.isEmpty()) {
             throw new InvalidNumberException(function, text, "invalid syntax");
         }
-        return new BigInteger(rest, radix);
+        return new BigInteger(unprefixed, radix);
     }
 }

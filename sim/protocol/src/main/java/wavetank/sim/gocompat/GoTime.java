@@ -34,7 +34,7 @@ public final class GoTime {
     public static Instant parse(String text) {
         Instant time = tryParse(text);
         if (time == null) {
-            throw new JsonException(parseError(text));
+            throw new JsonException(describeParseError(text));
         }
         return time;
     }
@@ -42,7 +42,7 @@ public final class GoTime {
     /** Parses an RFC 3339 timestamp, or returns null if the string is invalid. */
     static @Nullable Instant tryParse(String text) {
         try {
-            if (isUtc(text)) {
+            if (hasUtcShape(text)) {
                 return parseUtc(text);
             }
             return text.indexOf('T') == 10 ? OffsetDateTime.parse(text).toInstant() : null;
@@ -55,7 +55,7 @@ public final class GoTime {
      * Returns whether the string has the UTC shape that servers write. Such timestamps are frequent in responses, so
      * they are parsed on a fast path.
      */
-    private static boolean isUtc(String text) {
+    private static boolean hasUtcShape(String text) {
         int end = text.length() - 1;
         if (end != SECONDS_TEMPLATE.length()
                 && (end < FRACTION_START || end > FRACTION_START + 9 || text.charAt(FRACTION_START - 1) != '.')) {
@@ -94,57 +94,58 @@ public final class GoTime {
      * Returns Go's error for an invalid timestamp: the element that does not match or is out of range (Go
      * {@code time.Parse}).
      */
-    static String parseError(String text) {
-        String start = "parsing time " + GoText.quote(text);
-        String rest = text;
+    static String describeParseError(String text) {
+        String prefix = "parsing time " + GoText.quote(text);
+        String unparsed = text;
         for (String part : LAYOUT_PARTS) {
-            if (!matchesPart(part, rest)) {
-                return start + " as \"" + LAYOUT + "\": cannot parse " + GoText.quote(rest) + " as \"" + part + "\"";
+            if (!matchesPart(part, unparsed)) {
+                return prefix + " as \"" + LAYOUT + "\": cannot parse " + GoText.quote(unparsed) + " as \"" + part
+                        + "\"";
             }
-            String unit = outOfRangeUnit(part, rest);
+            String unit = outOfRangeUnit(part, unparsed);
             if (!unit.isEmpty()) {
-                return start + ": " + unit + " out of range";
+                return prefix + ": " + unit + " out of range";
             }
-            rest = rest.substring(width(part, rest));
+            unparsed = unparsed.substring(width(part, unparsed));
         }
-        return start + (rest.isEmpty() ? ": day out of range" : ": extra text: " + GoText.quote(rest));
+        return prefix + (unparsed.isEmpty() ? ": day out of range" : ": extra text: " + GoText.quote(unparsed));
     }
 
-    private static boolean matchesPart(String part, String rest) {
+    private static boolean matchesPart(String part, String unparsed) {
         if (part.equals(ZONE)) {
-            return rest.startsWith("Z") || rest.matches("[+-][0-9]{2}:[0-9]{2}.*");
+            return unparsed.startsWith("Z") || unparsed.matches("[+-][0-9]{2}:[0-9]{2}.*");
         }
         if (!Character.isDigit(part.charAt(0))) {
-            return rest.startsWith(part);
+            return unparsed.startsWith(part);
         }
-        return rest.length() >= part.length()
-                && rest.substring(0, part.length()).chars().allMatch(c -> c >= '0' && c <= '9');
+        return unparsed.length() >= part.length()
+                && unparsed.substring(0, part.length()).chars().allMatch(c -> c >= '0' && c <= '9');
     }
 
     /** Returns the name of the element if its value is out of range, or an empty string. */
-    private static String outOfRangeUnit(String part, String rest) {
+    private static String outOfRangeUnit(String part, String unparsed) {
         return switch (part) {
-            case "01" -> leadingTwoDigits(rest) < 1 || leadingTwoDigits(rest) > 12 ? "month" : "";
-            case "15" -> leadingTwoDigits(rest) > 23 ? "hour" : "";
-            case "04" -> leadingTwoDigits(rest) > 59 ? "minute" : "";
-            case "05" -> leadingTwoDigits(rest) > 59 ? "second" : "";
+            case "01" -> leadingTwoDigits(unparsed) < 1 || leadingTwoDigits(unparsed) > 12 ? "month" : "";
+            case "15" -> leadingTwoDigits(unparsed) > 23 ? "hour" : "";
+            case "04" -> leadingTwoDigits(unparsed) > 59 ? "minute" : "";
+            case "05" -> leadingTwoDigits(unparsed) > 59 ? "second" : "";
             default -> "";
         };
     }
 
-    private static int leadingTwoDigits(String rest) {
-        return Integer.parseInt(rest.substring(0, 2));
+    private static int leadingTwoDigits(String unparsed) {
+        return Integer.parseInt(unparsed.substring(0, 2));
     }
 
     /** Returns the number of characters that an element consumes. The fraction counts as part of the seconds. */
-    private static int width(String part, String rest) {
+    private static int width(String part, String unparsed) {
         if (part.equals(ZONE)) {
-            return rest.startsWith("Z") ? 1 : "+00:00".length();
+            return unparsed.startsWith("Z") ? 1 : "+00:00".length();
         }
         int width = part.length();
-        if (part.equals("05") && rest.startsWith(".", width)) {
+        if (part.equals("05") && unparsed.startsWith(".", width)) {
             width++;
-            while (width < rest.length() && Character.isDigit(rest.charAt(width))) {
+            while (width < unparsed.length() && Character.isDigit(unparsed.charAt(width))) {
                 width++;
             }
         }

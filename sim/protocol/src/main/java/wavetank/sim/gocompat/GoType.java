@@ -133,17 +133,18 @@ public sealed interface GoType {
 
     /** Returns a nats-server enum type that matches its values case-insensitively. */
     static Unmarshaler caseInsensitiveEnumType(String goName, String... values) {
-        Unmarshaler exact = enumType(goName, values);
+        Unmarshaler caseSensitive = enumType(goName, values);
         return new Unmarshaler(goName, false, json -> {
-            boolean known = exact.validator().apply(json.toLowerCase(Locale.ROOT)) == null;
-            return known ? null : exact.validator().apply(json);
+            boolean isValid = caseSensitive.validator().apply(json.toLowerCase(Locale.ROOT)) == null;
+            return isValid ? null : caseSensitive.validator().apply(json);
         });
     }
 
     /** Returns a nats-server enum type with a custom error message for unknown values. */
     static Unmarshaler enumType(String goName, Function<String, String> unknownValueError, String... values) {
-        Set<String> known = new TreeSet<>(List.of(values));
-        return new Unmarshaler(goName, false, json -> known.contains(json) ? null : unknownValueError.apply(json));
+        Set<String> validValues = new TreeSet<>(List.of(values));
+        return new Unmarshaler(
+                goName, false, json -> validValues.contains(json) ? null : unknownValueError.apply(json));
     }
 
     private static @Nullable String validateTime(String json) {
@@ -151,6 +152,6 @@ public sealed interface GoType {
             return "Time.UnmarshalJSON: input is not a JSON string";
         }
         String text = json.substring(1, json.length() - 1);
-        return GoTime.tryParse(text) == null ? GoTime.parseError(text) : null;
+        return GoTime.tryParse(text) == null ? GoTime.describeParseError(text) : null;
     }
 }

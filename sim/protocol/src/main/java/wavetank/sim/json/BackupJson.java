@@ -56,8 +56,8 @@ public final class BackupJson {
     public static ConsumerMeta readConsumerMeta(byte[] file) {
         JsonObject in = JsonObject.parse(file);
         ConsumerConfigBuilder config = ApiJson.read(in, ConsumerConfig.class).toBuilder();
-        Instant pause = config.pauseUntil();
-        config.pauseUntil(pause == null || ApiTime.isZero(pause) ? null : pause);
+        Instant pauseUntil = config.pauseUntil();
+        config.pauseUntil(pauseUntil == null || ApiTime.isZero(pauseUntil) ? null : pauseUntil);
         return new ConsumerMeta(in.time(CREATED), in.string("Name"), config.build());
     }
 }

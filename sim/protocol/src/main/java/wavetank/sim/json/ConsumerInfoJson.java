@@ -22,14 +22,14 @@ final class ConsumerInfoJson {
         if (!info.config().equals(ConsumerConfig.NONE)) {
             ApiJson.write(out, "config", info.config());
         }
-        writeTail(out, info);
+        writeStateFields(out, info);
     }
 
     /**
      * Writes the fields after name, creation time and configuration, which the server and the {@code nats} CLI order
      * identically.
      */
-    static void writeTail(GoJsonWriter out, ConsumerInfo info) {
+    static void writeStateFields(GoJsonWriter out, ConsumerInfo info) {
         ApiJson.write(out, "delivered", info.delivered());
         ApiJson.write(out, "ack_floor", info.ackFloor());
         out.number("num_ack_pending", info.numAckPending());
@@ -45,11 +45,11 @@ final class ConsumerInfoJson {
         out.objectsUnlessEmpty(
                 "priority_groups",
                 groups.subList(0, Math.min(1, groups.size())),
-                (nested, group) -> writeGroup(nested, group, info.pinned()));
+                (nested, group) -> writePriorityGroup(nested, group, info.pinned()));
     }
 
     /** Writes a priority group. The server reports only the first one. */
-    private static void writeGroup(GoJsonWriter out, String group, ConsumerInfo.Pinned pinned) {
+    private static void writePriorityGroup(GoJsonWriter out, String group, ConsumerInfo.Pinned pinned) {
         out.string("group", group);
         out.stringUnlessEmpty("pinned_client_id", pinned.client());
         out.time("pinned_ts", pinned.since());

@@ -45,26 +45,26 @@ public final class HttpMonitorBody {
         if (scanner.atEnd() || !JsonObject.parse(object).has(name)) {
             return Optional.empty();
         }
-        int at = 1;
-        while (at < object.length) {
-            int quote = at + 1;
-            while (object[quote] != '"') {
-                quote++;
+        int fieldStart = 1;
+        while (fieldStart < object.length) {
+            int keyEnd = fieldStart + 1;
+            while (object[keyEnd] != '"') {
+                keyEnd++;
             }
-            String key = WireJson.utf8(Arrays.copyOfRange(object, at + 1, quote));
-            int value = quote + 2;
-            int end = value + lengthOfValue(object, value);
+            String key = WireJson.utf8(Arrays.copyOfRange(object, fieldStart + 1, keyEnd));
+            int valueStart = keyEnd + 2;
+            int valueEnd = valueStart + lengthOfValue(object, valueStart);
             if (key.equals(name)) {
-                return Optional.of(Arrays.copyOfRange(object, value, end));
+                return Optional.of(Arrays.copyOfRange(object, valueStart, valueEnd));
             }
-            at = end + 1;
+            fieldStart = valueEnd + 1;
         }
         return Optional.empty();
     }
 
     private static int lengthOfValue(byte[] object, int from) {
-        byte[] rest = Arrays.copyOfRange(object, from, object.length);
-        GoScanner scanner = new GoScanner(rest);
+        byte[] fromValue = Arrays.copyOfRange(object, from, object.length);
+        GoScanner scanner = new GoScanner(fromValue);
         scanner.skipValue();
         return scanner.offset();
     }

@@ -78,7 +78,7 @@ final class JetStreamBinding {
             @OmitEmpty boolean allowMsgCounter,
             @OmitEmpty boolean allowAtomic,
             @OmitEmpty boolean allowMsgSchedules,
-            @OmitEmpty @JsonDeserialize(converter = PersistMode.class) String persistMode,
+            @OmitEmpty @JsonDeserialize(converter = PersistModeConverter.class) String persistMode,
             @OmitEmpty boolean allowBatched,
             @OmitEmpty Map<?, ?> metadata) {}
 
@@ -118,7 +118,7 @@ final class JetStreamBinding {
             @JsonProperty("max_bytes") int maxRequestMaxBytes,
             @KeepEmpty int numReplicas,
             @KeepEmpty Object pauseUntil,
-            @JsonDeserialize(converter = PriorityPolicy.class) String priorityPolicy) {}
+            @JsonDeserialize(converter = PriorityPolicyConverter.class) String priorityPolicy) {}
 
     private record SequenceFields(@OmitEmpty Object lastActive) {}
 
@@ -151,7 +151,7 @@ final class JetStreamBinding {
     private record ListResponse(@JsonUnwrapped Object page, @OmitEmpty List<?> missing, @OmitEmpty Map<?, ?> offline) {}
 
     /** Reads {@code default}, which is Go's zero value, as the empty string. */
-    private static final class PersistMode extends StdConverter<String, String> {
+    private static final class PersistModeConverter extends StdConverter<String, String> {
         @Override
         public String convert(String mode) {
             return mode.equalsIgnoreCase("default") ? "" : mode.toLowerCase(Locale.ROOT);
@@ -159,7 +159,7 @@ final class JetStreamBinding {
     }
 
     /** Reads {@code none}, which is Go's zero value, as the empty string. */
-    private static final class PriorityPolicy extends StdConverter<String, String> {
+    private static final class PriorityPolicyConverter extends StdConverter<String, String> {
         @Override
         public String convert(String policy) {
             return policy.equals("none") ? "" : policy;

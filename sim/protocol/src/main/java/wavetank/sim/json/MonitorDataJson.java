@@ -61,12 +61,12 @@ public final class MonitorDataJson {
             return new MonitorData.JetStreamAccount(ApiJson.read(in, AccountDetail.class));
         }
         if (in.has("server_id")) {
-            return in.has("version") ? VarzJson.read(in) : ApiJson.read(in, typeWithServerId(in));
+            return in.has("version") ? VarzJson.read(in) : ApiJson.read(in, inferTypeOfDataWithServerId(in));
         }
         return in.has("id") ? ApiJson.read(in, MonitorData.Identity.class) : readQueuesOrRaftGroups(in);
     }
 
-    private static Class<? extends MonitorData> typeWithServerId(JsonObject in) {
+    private static Class<? extends MonitorData> inferTypeOfDataWithServerId(JsonObject in) {
         if (in.has("num_connections")) {
             return ConnectionList.class;
         }

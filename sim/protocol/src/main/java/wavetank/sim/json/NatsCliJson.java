@@ -103,49 +103,49 @@ public final class NatsCliJson {
         out.string("name", info.name());
         out.object("config", nested -> writeConsumerConfig(nested, info.config()));
         out.time("created", info.created());
-        ConsumerInfoJson.writeTail(out, info);
+        ConsumerInfoJson.writeStateFields(out, info);
     }
 
-    public static void writeStreamConfig(GoJsonWriter out, StreamConfig c) {
-        out.string("name", c.name());
-        out.stringUnlessEmpty("description", c.description());
-        out.stringsUnlessEmpty("subjects", c.subjects());
-        out.string("retention", EnumJson.toJson(c.retention()));
-        out.number("max_consumers", c.maxConsumers());
-        out.number("max_msgs_per_subject", c.maxMsgsPerSubject());
-        out.number("max_msgs", c.maxMsgs());
-        out.number("max_bytes", c.maxBytes());
-        out.number("max_age", c.maxAgeNanos());
-        out.numberUnlessZero("max_msg_size", c.maxMsgSize());
-        out.string("storage", EnumJson.toJson(c.storage()));
-        out.string("discard", EnumJson.toJson(c.discard()));
-        out.number("num_replicas", c.numReplicas());
-        out.boolUnlessFalse("no_ack", c.noAck());
-        out.numberUnlessZero("duplicate_window", c.duplicateWindowNanos());
-        ApiJson.write(out, "placement", c.placement());
-        out.objectUnlessNull("mirror", c.mirror(), NatsCliJson::writeSource);
-        out.objectsUnlessEmpty("sources", c.sources(), NatsCliJson::writeSource);
+    public static void writeStreamConfig(GoJsonWriter out, StreamConfig config) {
+        out.string("name", config.name());
+        out.stringUnlessEmpty("description", config.description());
+        out.stringsUnlessEmpty("subjects", config.subjects());
+        out.string("retention", EnumJson.toJson(config.retention()));
+        out.number("max_consumers", config.maxConsumers());
+        out.number("max_msgs_per_subject", config.maxMsgsPerSubject());
+        out.number("max_msgs", config.maxMsgs());
+        out.number("max_bytes", config.maxBytes());
+        out.number("max_age", config.maxAgeNanos());
+        out.numberUnlessZero("max_msg_size", config.maxMsgSize());
+        out.string("storage", EnumJson.toJson(config.storage()));
+        out.string("discard", EnumJson.toJson(config.discard()));
+        out.number("num_replicas", config.numReplicas());
+        out.boolUnlessFalse("no_ack", config.noAck());
+        out.numberUnlessZero("duplicate_window", config.duplicateWindowNanos());
+        ApiJson.write(out, "placement", config.placement());
+        out.objectUnlessNull("mirror", config.mirror(), NatsCliJson::writeSource);
+        out.objectsUnlessEmpty("sources", config.sources(), NatsCliJson::writeSource);
         // The CLI's zero value for compression is "none", which it omits.
-        out.stringUnlessEmpty("compression", c.compression().equals("none") ? "" : c.compression());
-        ApiJson.write(out, "subject_transform", c.subjectTransform());
-        ApiJson.write(out, "republish", c.republish());
-        out.bool("sealed", c.sealed());
-        out.bool("deny_delete", c.denyDelete());
-        out.bool("deny_purge", c.denyPurge());
-        out.bool("allow_rollup_hdrs", c.allowRollup());
-        out.bool("allow_direct", c.allowDirect());
-        out.bool("mirror_direct", c.mirrorDirect());
-        out.boolUnlessFalse("discard_new_per_subject", c.discardNewPerSubject());
-        out.numberUnlessZero("first_seq", c.firstSeq());
-        out.stringMapUnlessEmpty("metadata", c.metadata());
-        out.boolUnlessFalse("allow_msg_ttl", c.allowMsgTtl());
-        out.numberUnlessZero("subject_delete_marker_ttl", c.subjectDeleteMarkerTtlNanos());
-        ApiJson.write(out, "consumer_limits", c.consumerLimits());
-        out.boolUnlessFalse("allow_atomic", c.allowAtomic());
-        out.boolUnlessFalse("allow_msg_counter", c.allowMsgCounter());
-        out.boolUnlessFalse("allow_msg_schedules", c.allowMsgSchedules());
-        out.stringUnlessEmpty("persist_mode", c.persistMode());
-        out.boolUnlessFalse("allow_batched", c.allowBatched());
+        out.stringUnlessEmpty("compression", config.compression().equals("none") ? "" : config.compression());
+        ApiJson.write(out, "subject_transform", config.subjectTransform());
+        ApiJson.write(out, "republish", config.republish());
+        out.bool("sealed", config.sealed());
+        out.bool("deny_delete", config.denyDelete());
+        out.bool("deny_purge", config.denyPurge());
+        out.bool("allow_rollup_hdrs", config.allowRollup());
+        out.bool("allow_direct", config.allowDirect());
+        out.bool("mirror_direct", config.mirrorDirect());
+        out.boolUnlessFalse("discard_new_per_subject", config.discardNewPerSubject());
+        out.numberUnlessZero("first_seq", config.firstSeq());
+        out.stringMapUnlessEmpty("metadata", config.metadata());
+        out.boolUnlessFalse("allow_msg_ttl", config.allowMsgTtl());
+        out.numberUnlessZero("subject_delete_marker_ttl", config.subjectDeleteMarkerTtlNanos());
+        ApiJson.write(out, "consumer_limits", config.consumerLimits());
+        out.boolUnlessFalse("allow_atomic", config.allowAtomic());
+        out.boolUnlessFalse("allow_msg_counter", config.allowMsgCounter());
+        out.boolUnlessFalse("allow_msg_schedules", config.allowMsgSchedules());
+        out.stringUnlessEmpty("persist_mode", config.persistMode());
+        out.boolUnlessFalse("allow_batched", config.allowBatched());
     }
 
     static void writeSource(GoJsonWriter out, StreamSource source) {
@@ -176,42 +176,42 @@ public final class NatsCliJson {
         return new String(json, StandardCharsets.UTF_8);
     }
 
-    static void writeConsumerConfig(GoJsonWriter out, ConsumerConfig c) {
-        out.stringUnlessEmpty("description", c.description());
-        out.string("ack_policy", EnumJson.toJson(c.ackPolicy()));
-        out.numberUnlessZero("ack_wait", c.ackWaitNanos());
-        out.string("deliver_policy", EnumJson.toJson(c.deliverPolicy()));
-        out.stringUnlessEmpty("deliver_subject", c.deliverSubject());
-        out.stringUnlessEmpty("deliver_group", c.deliverGroup());
-        out.stringUnlessEmpty("durable_name", c.durableName());
-        out.stringUnlessEmpty("name", c.name());
-        out.stringUnlessEmpty("filter_subject", c.filterSubject());
-        out.stringsUnlessEmpty("filter_subjects", c.filterSubjects());
-        out.boolUnlessFalse("flow_control", c.flowControl());
-        out.numberUnlessZero("idle_heartbeat", c.idleHeartbeatNanos());
-        out.numberUnlessZero("max_ack_pending", c.maxAckPending());
-        out.numberUnlessZero("max_deliver", c.maxDeliver());
-        out.numbersUnlessEmpty("backoff", c.backoffNanos());
-        out.numberUnlessZero("max_waiting", c.maxWaiting());
-        out.numberUnlessZero("opt_start_seq", c.optStartSeq());
-        out.timeUnlessNull("opt_start_time", c.optStartTime());
-        out.numberUnlessZero("rate_limit_bps", c.rateLimitBps());
-        out.string("replay_policy", EnumJson.toJson(c.replayPolicy()));
-        out.stringUnlessEmpty("sample_freq", c.sampleFrequency());
-        out.boolUnlessFalse("headers_only", c.headersOnly());
-        out.numberUnlessZero("max_batch", c.maxRequestBatch());
-        out.numberUnlessZero("max_expires", c.maxRequestExpiresNanos());
-        out.numberUnlessZero("max_bytes", c.maxRequestMaxBytes());
-        out.numberUnlessZero("inactive_threshold", c.inactiveThresholdNanos());
-        out.number("num_replicas", c.numReplicas());
-        out.boolUnlessFalse("mem_storage", c.memStorage());
-        out.stringMapUnlessEmpty("metadata", c.metadata());
+    static void writeConsumerConfig(GoJsonWriter out, ConsumerConfig config) {
+        out.stringUnlessEmpty("description", config.description());
+        out.string("ack_policy", EnumJson.toJson(config.ackPolicy()));
+        out.numberUnlessZero("ack_wait", config.ackWaitNanos());
+        out.string("deliver_policy", EnumJson.toJson(config.deliverPolicy()));
+        out.stringUnlessEmpty("deliver_subject", config.deliverSubject());
+        out.stringUnlessEmpty("deliver_group", config.deliverGroup());
+        out.stringUnlessEmpty("durable_name", config.durableName());
+        out.stringUnlessEmpty("name", config.name());
+        out.stringUnlessEmpty("filter_subject", config.filterSubject());
+        out.stringsUnlessEmpty("filter_subjects", config.filterSubjects());
+        out.boolUnlessFalse("flow_control", config.flowControl());
+        out.numberUnlessZero("idle_heartbeat", config.idleHeartbeatNanos());
+        out.numberUnlessZero("max_ack_pending", config.maxAckPending());
+        out.numberUnlessZero("max_deliver", config.maxDeliver());
+        out.numbersUnlessEmpty("backoff", config.backoffNanos());
+        out.numberUnlessZero("max_waiting", config.maxWaiting());
+        out.numberUnlessZero("opt_start_seq", config.optStartSeq());
+        out.timeUnlessNull("opt_start_time", config.optStartTime());
+        out.numberUnlessZero("rate_limit_bps", config.rateLimitBps());
+        out.string("replay_policy", EnumJson.toJson(config.replayPolicy()));
+        out.stringUnlessEmpty("sample_freq", config.sampleFrequency());
+        out.boolUnlessFalse("headers_only", config.headersOnly());
+        out.numberUnlessZero("max_batch", config.maxRequestBatch());
+        out.numberUnlessZero("max_expires", config.maxRequestExpiresNanos());
+        out.numberUnlessZero("max_bytes", config.maxRequestMaxBytes());
+        out.numberUnlessZero("inactive_threshold", config.inactiveThresholdNanos());
+        out.number("num_replicas", config.numReplicas());
+        out.boolUnlessFalse("mem_storage", config.memStorage());
+        out.stringMapUnlessEmpty("metadata", config.metadata());
         // Never omitted: the CLI's field is a time.Time, not a pointer.
-        Instant pauseUntil = c.pauseUntil();
+        Instant pauseUntil = config.pauseUntil();
         out.time("pause_until", pauseUntil == null ? ApiTime.ZERO : pauseUntil);
-        out.stringsUnlessEmpty("priority_groups", c.priorityGroups());
-        out.stringUnlessEmpty("priority_policy", c.priorityPolicy());
-        out.numberUnlessZero("priority_timeout", c.priorityTimeoutNanos());
-        out.boolUnlessFalse("direct", c.direct());
+        out.stringsUnlessEmpty("priority_groups", config.priorityGroups());
+        out.stringUnlessEmpty("priority_policy", config.priorityPolicy());
+        out.numberUnlessZero("priority_timeout", config.priorityTimeoutNanos());
+        out.boolUnlessFalse("direct", config.direct());
     }
 }

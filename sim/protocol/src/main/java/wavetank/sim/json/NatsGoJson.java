@@ -12,36 +12,36 @@ import wavetank.sim.gocompat.GoJsonWriter;
 final class NatsGoJson {
     private NatsGoJson() {}
 
-    static void writeStream(GoJsonWriter out, StreamConfig c) {
-        out.string("name", c.name());
-        out.stringUnlessEmpty("description", c.description());
-        out.stringsUnlessEmpty("subjects", c.subjects());
-        out.string("retention", EnumJson.toJson(c.retention()));
-        out.number("max_consumers", c.maxConsumers());
-        out.number("max_msgs", c.maxMsgs());
-        out.number("max_bytes", c.maxBytes());
-        out.string("discard", EnumJson.toJson(c.discard()));
-        out.number("max_age", c.maxAgeNanos());
-        out.number("max_msgs_per_subject", c.maxMsgsPerSubject());
-        out.numberUnlessZero("max_msg_size", c.maxMsgSize());
-        out.string("storage", EnumJson.toJson(c.storage()));
-        out.number("num_replicas", c.numReplicas());
-        out.numberUnlessZero("duplicate_window", c.duplicateWindowNanos());
-        out.objectUnlessNull("placement", c.placement(), NatsGoJson::writePlacement);
-        out.objectUnlessNull("mirror", c.mirror(), NatsCliJson::writeSource);
-        out.objectsUnlessEmpty("sources", c.sources(), NatsCliJson::writeSource);
-        out.boolUnlessFalse("sealed", c.sealed());
-        out.boolUnlessFalse("deny_delete", c.denyDelete());
-        out.boolUnlessFalse("deny_purge", c.denyPurge());
-        out.boolUnlessFalse("allow_rollup_hdrs", c.allowRollup());
-        out.string("compression", c.compression());
-        ApiJson.write(out, "republish", c.republish());
-        out.bool("allow_direct", c.allowDirect());
-        out.bool("mirror_direct", c.mirrorDirect());
-        ApiJson.write(out, "consumer_limits", c.consumerLimits());
-        out.stringMapUnlessEmpty("metadata", c.metadata());
-        out.boolUnlessFalse("allow_msg_ttl", c.allowMsgTtl());
-        out.numberUnlessZero("subject_delete_marker_ttl", c.subjectDeleteMarkerTtlNanos());
+    static void writeStream(GoJsonWriter out, StreamConfig config) {
+        out.string("name", config.name());
+        out.stringUnlessEmpty("description", config.description());
+        out.stringsUnlessEmpty("subjects", config.subjects());
+        out.string("retention", EnumJson.toJson(config.retention()));
+        out.number("max_consumers", config.maxConsumers());
+        out.number("max_msgs", config.maxMsgs());
+        out.number("max_bytes", config.maxBytes());
+        out.string("discard", EnumJson.toJson(config.discard()));
+        out.number("max_age", config.maxAgeNanos());
+        out.number("max_msgs_per_subject", config.maxMsgsPerSubject());
+        out.numberUnlessZero("max_msg_size", config.maxMsgSize());
+        out.string("storage", EnumJson.toJson(config.storage()));
+        out.number("num_replicas", config.numReplicas());
+        out.numberUnlessZero("duplicate_window", config.duplicateWindowNanos());
+        out.objectUnlessNull("placement", config.placement(), NatsGoJson::writePlacement);
+        out.objectUnlessNull("mirror", config.mirror(), NatsCliJson::writeSource);
+        out.objectsUnlessEmpty("sources", config.sources(), NatsCliJson::writeSource);
+        out.boolUnlessFalse("sealed", config.sealed());
+        out.boolUnlessFalse("deny_delete", config.denyDelete());
+        out.boolUnlessFalse("deny_purge", config.denyPurge());
+        out.boolUnlessFalse("allow_rollup_hdrs", config.allowRollup());
+        out.string("compression", config.compression());
+        ApiJson.write(out, "republish", config.republish());
+        out.bool("allow_direct", config.allowDirect());
+        out.bool("mirror_direct", config.mirrorDirect());
+        ApiJson.write(out, "consumer_limits", config.consumerLimits());
+        out.stringMapUnlessEmpty("metadata", config.metadata());
+        out.boolUnlessFalse("allow_msg_ttl", config.allowMsgTtl());
+        out.numberUnlessZero("subject_delete_marker_ttl", config.subjectDeleteMarkerTtlNanos());
     }
 
     private static void writePlacement(GoJsonWriter out, Placement placement) {
@@ -49,22 +49,22 @@ final class NatsGoJson {
         out.stringsUnlessEmpty("tags", placement.tags());
     }
 
-    static void writeConsumer(GoJsonWriter out, ConsumerConfig c) {
-        out.stringUnlessEmpty("name", c.name());
-        out.string("deliver_policy", EnumJson.toJson(c.deliverPolicy()));
-        out.numberUnlessZero("opt_start_seq", c.optStartSeq());
-        out.timeUnlessNull("opt_start_time", c.optStartTime());
-        out.string("ack_policy", EnumJson.toJson(c.ackPolicy()));
-        out.numberUnlessZero("ack_wait", c.ackWaitNanos());
-        out.numberUnlessZero("max_deliver", c.maxDeliver());
-        out.stringUnlessEmpty("filter_subject", c.filterSubject());
-        out.string("replay_policy", EnumJson.toJson(c.replayPolicy()));
-        out.boolUnlessFalse("flow_control", c.flowControl());
-        out.numberUnlessZero("idle_heartbeat", c.idleHeartbeatNanos());
-        out.boolUnlessFalse("headers_only", c.headersOnly());
-        out.stringUnlessEmpty("deliver_subject", c.deliverSubject());
-        out.numberUnlessZero("inactive_threshold", c.inactiveThresholdNanos());
-        out.number("num_replicas", c.numReplicas());
-        out.boolUnlessFalse("mem_storage", c.memStorage());
+    static void writeConsumer(GoJsonWriter out, ConsumerConfig config) {
+        out.stringUnlessEmpty("name", config.name());
+        out.string("deliver_policy", EnumJson.toJson(config.deliverPolicy()));
+        out.numberUnlessZero("opt_start_seq", config.optStartSeq());
+        out.timeUnlessNull("opt_start_time", config.optStartTime());
+        out.string("ack_policy", EnumJson.toJson(config.ackPolicy()));
+        out.numberUnlessZero("ack_wait", config.ackWaitNanos());
+        out.numberUnlessZero("max_deliver", config.maxDeliver());
+        out.stringUnlessEmpty("filter_subject", config.filterSubject());
+        out.string("replay_policy", EnumJson.toJson(config.replayPolicy()));
+        out.boolUnlessFalse("flow_control", config.flowControl());
+        out.numberUnlessZero("idle_heartbeat", config.idleHeartbeatNanos());
+        out.boolUnlessFalse("headers_only", config.headersOnly());
+        out.stringUnlessEmpty("deliver_subject", config.deliverSubject());
+        out.numberUnlessZero("inactive_threshold", config.inactiveThresholdNanos());
+        out.number("num_replicas", config.numReplicas());
+        out.boolUnlessFalse("mem_storage", config.memStorage());
     }
 }

@@ -57,8 +57,8 @@ public final class RequestReader {
 
     /** Strips {@code $JS.API.} or {@code $JS.<domain>.API.} from a subject. */
     private static String withoutPrefix(String subject) {
-        int api = subject.indexOf("API.");
-        return subject.startsWith("$JS.") && api > 0 ? subject.substring(api + "API.".length()) : subject;
+        int apiIndex = subject.indexOf("API.");
+        return subject.startsWith("$JS.") && apiIndex > 0 ? subject.substring(apiIndex + "API.".length()) : subject;
     }
 
     private static ApiRequest readStreamRequest(String verb, String subVerb, byte[] body) {
@@ -116,8 +116,8 @@ public final class RequestReader {
      */
     private static ApiRequest readOptional(byte[] body, GoType.Struct type, Function<JsonObject, ApiRequest> mapper) {
         GoScanner scanner = new GoScanner(body);
-        boolean isJson = !scanner.atEnd() && (body[scanner.offset()] == '{' || body[scanner.offset()] == '[');
-        return isJson ? readUnlessEmpty(body, type, mapper) : new Empty();
+        boolean startsLikeJson = !scanner.atEnd() && (body[scanner.offset()] == '{' || body[scanner.offset()] == '[');
+        return startsLikeJson ? readUnlessEmpty(body, type, mapper) : new Empty();
     }
 
     /** Parses a required body. An empty one yields {@link Empty}, which the handler rejects. */

@@ -193,17 +193,23 @@ final class RequestTypes {
                             "\"update\"")),
             field("pedantic", BOOL));
 
-    private static final String PAGED = "ApiPagedRequest";
-    private static final List<Field> PAGE = List.of(field("offset", INT));
+    private static final String PAGE_STRUCT_NAME = "ApiPagedRequest";
+    private static final List<Field> PAGE_FIELDS = List.of(field("offset", INT));
 
-    static final Struct STREAM_NAMES = withEmbedded("JSApiStreamNamesRequest", PAGED, PAGE, field("subject", STRING));
+    static final Struct STREAM_NAMES =
+            withEmbedded("JSApiStreamNamesRequest", PAGE_STRUCT_NAME, PAGE_FIELDS, field("subject", STRING));
 
-    static final Struct STREAM_LIST = withEmbedded("JSApiStreamListRequest", PAGED, PAGE, field("subject", STRING));
+    static final Struct STREAM_LIST =
+            withEmbedded("JSApiStreamListRequest", PAGE_STRUCT_NAME, PAGE_FIELDS, field("subject", STRING));
 
-    static final Struct CONSUMERS = withEmbedded("JSApiConsumersRequest", PAGED, PAGE);
+    static final Struct CONSUMERS = withEmbedded("JSApiConsumersRequest", PAGE_STRUCT_NAME, PAGE_FIELDS);
 
     static final Struct STREAM_INFO = withEmbedded(
-            "JSApiStreamInfoRequest", PAGED, PAGE, field("deleted_details", BOOL), field("subjects_filter", STRING));
+            "JSApiStreamInfoRequest",
+            PAGE_STRUCT_NAME,
+            PAGE_FIELDS,
+            field("deleted_details", BOOL),
+            field("subjects_filter", STRING));
 
     static final Struct PURGE =
             struct("JSApiStreamPurgeRequest", field("seq", UINT64), field("filter", STRING), field("keep", UINT64));
@@ -256,8 +262,8 @@ final class RequestTypes {
 
     static final Struct UNPIN = struct("JSApiConsumerUnpinRequest", field("group", STRING));
 
-    private static final String FILTER_NAME = "EventFilterOptions";
-    private static final List<Field> FILTER = List.of(
+    private static final String FILTER_STRUCT_NAME = "EventFilterOptions";
+    private static final List<Field> FILTER_FIELDS = List.of(
             field("server_name", STRING),
             field("cluster", STRING),
             field("host", STRING),
@@ -265,7 +271,7 @@ final class RequestTypes {
             field("tags", STRINGS),
             field("domain", STRING));
 
-    static final Struct STATSZ = withEmbedded("StatszEventOptions", FILTER_NAME, FILTER);
+    static final Struct STATSZ = withEmbedded("StatszEventOptions", FILTER_STRUCT_NAME, FILTER_FIELDS);
 
     private static final List<Field> JSZ_OPTIONS = List.of(
             field("account", STRING),
@@ -284,7 +290,7 @@ final class RequestTypes {
             "JszEventOptions",
             "JSzOptions",
             JSZ_OPTIONS,
-            embed(FILTER_NAME, FILTER).toArray(new Field[0]));
+            embed(FILTER_STRUCT_NAME, FILTER_FIELDS).toArray(new Field[0]));
 
     static final Struct VARZ = monitoringStruct("VarzEventOptions", "VarzOptions");
 
@@ -370,7 +376,10 @@ final class RequestTypes {
 
     private static Struct monitoringStruct(String name, String embedded, Field... options) {
         return withEmbedded(
-                name, embedded, List.of(options), embed(FILTER_NAME, FILTER).toArray(new Field[0]));
+                name,
+                embedded,
+                List.of(options),
+                embed(FILTER_STRUCT_NAME, FILTER_FIELDS).toArray(new Field[0]));
     }
 
     private static Field field(String name, GoType type) {

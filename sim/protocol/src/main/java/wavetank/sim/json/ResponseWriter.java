@@ -20,9 +20,9 @@ public final class ResponseWriter {
     /** The prefix of every {@code type} value. */
     static final String TYPE_PREFIX = "io.nats.jetstream.api.v1.";
 
-    private static final String PAUSE = "consumer_pause_response";
+    private static final String PAUSE_RESPONSE_TYPE = "consumer_pause_response";
 
-    private static final String RESTORE = "stream_restore_response";
+    private static final String RESTORE_RESPONSE_TYPE = "stream_restore_response";
 
     /** The {@code type} of each response whose other fields are exactly the components of its record. */
     private static final Map<Class<?>, String> BOUND_TYPES = Map.of(
@@ -31,7 +31,7 @@ public final class ResponseWriter {
             ApiResponse.ConsumerNames.class, "consumer_names_response",
             ApiResponse.ConsumerList.class, "consumer_list_response",
             ApiResponse.Backup.class, "stream_snapshot_response",
-            ApiResponse.Restore.class, RESTORE,
+            ApiResponse.Restore.class, RESTORE_RESPONSE_TYPE,
             ApiResponse.Unpinned.class, "consumer_unpin_response");
 
     private ResponseWriter() {}
@@ -140,7 +140,7 @@ public final class ResponseWriter {
             writeType(out, "stream_msg_get_response");
             out.object("message", nested -> writeMessage(nested, message));
         } else if (response instanceof ApiResponse.ConsumerPause pause) {
-            writeType(out, PAUSE);
+            writeType(out, PAUSE_RESPONSE_TYPE);
             writePause(out, pause);
         } else if (response instanceof ApiResponse.ConsumerReset reset) {
             writeType(out, "consumer_reset_response");
@@ -174,18 +174,18 @@ public final class ResponseWriter {
                 writePaged(out, page, nested -> nested.strings("consumers", List.of()));
             case "stream_info_response" -> ApiJson.writeFields(out, page);
             case "stream_purge_response" -> out.number("purged", 0);
-            case RESTORE -> out.string("deliver_subject", "");
+            case RESTORE_RESPONSE_TYPE -> out.string("deliver_subject", "");
             case "consumer_reset_response" -> out.number("reset_seq", 0);
-            case PAUSE -> writePause(out, new ApiResponse.ConsumerPause(ApiTime.ZERO, 0));
+            case PAUSE_RESPONSE_TYPE -> writePause(out, new ApiResponse.ConsumerPause(ApiTime.ZERO, 0));
             default -> {
                 // Other responses have no fields besides the error.
             }
         }
     }
 
-    private static void writePaged(GoJsonWriter out, Page page, Consumer<GoJsonWriter> list) {
+    private static void writePaged(GoJsonWriter out, Page page, Consumer<GoJsonWriter> listWriter) {
         ApiJson.writeFields(out, page);
-        list.accept(out);
+        listWriter.accept(out);
     }
 
     private static void writeType(GoJsonWriter out, String type) {

@@ -178,7 +178,7 @@ final class ServerBinding {
                 JetStreamInfo.class,
                 "limits",
                 (out, info) -> ApiJson.write(out, "limits", info.disabled() ? null : info.limits()));
-        module.overrideField(ServerStats.class, "config", ServerBinding::writeStatszTail);
+        module.overrideField(ServerStats.class, "config", ServerBinding::writeJetStreamAndMaxProcs);
     }
 
     /** Writes the feature flags with their default values. The simulator cannot enable them. */
@@ -190,7 +190,7 @@ final class ServerBinding {
     /**
      * Writes the end of STATSZ: the nested {@code jetstream} object, if JetStream is enabled, and {@code gomaxprocs}.
      */
-    private static void writeStatszTail(GoJsonWriter out, ServerStats stats) {
+    private static void writeJetStreamAndMaxProcs(GoJsonWriter out, ServerStats stats) {
         if (stats.jetStreamConfig() != null) {
             out.object("jetstream", nested -> {
                 ApiJson.write(nested, "config", stats.jetStreamConfig());

@@ -17,30 +17,30 @@ import wavetank.sim.gocompat.JsonObject;
 final class VarzJson {
     private VarzJson() {}
 
-    static void write(GoJsonWriter out, ServerVariables v) {
-        writeIdentity(out, v);
-        ApiJson.write(out, "cluster", v.cluster());
-        ApiJson.write(out, "gateway", v.gateway());
+    static void write(GoJsonWriter out, ServerVariables varz) {
+        writeIdentityAndLimits(out, varz);
+        ApiJson.write(out, "cluster", varz.cluster());
+        ApiJson.write(out, "gateway", varz.gateway());
         for (String unsupported : new String[] {"leaf", "mqtt", "websocket"}) {
             out.object(unsupported, nested -> {});
         }
-        out.object("jetstream", nested -> writeJetStream(nested, v));
-        out.decimal("tls_timeout", v.limits().tlsTimeout());
-        out.number("write_deadline", v.limits().writeDeadlineNanos());
-        out.time("start", v.start());
-        out.time("now", v.now());
-        out.string("uptime", GoDuration.formatUptime(v.uptimeNanos()));
-        out.number("mem", v.process().mem());
-        out.number("cores", v.process().cores());
-        out.number("gomaxprocs", v.process().maxProcs());
-        out.decimal("cpu", v.process().cpu());
-        writeCounters(out, v.counters());
-        out.object("http_req_stats", nested -> v.http().requests().forEach(nested::number));
-        out.time("config_load_time", v.configLoadTime());
-        out.string("config_digest", v.configDigest());
-        out.stringsUnlessEmpty("tags", v.tags());
+        out.object("jetstream", nested -> writeJetStream(nested, varz));
+        out.decimal("tls_timeout", varz.limits().tlsTimeout());
+        out.number("write_deadline", varz.limits().writeDeadlineNanos());
+        out.time("start", varz.start());
+        out.time("now", varz.now());
+        out.string("uptime", GoDuration.formatUptime(varz.uptimeNanos()));
+        out.number("mem", varz.process().mem());
+        out.number("cores", varz.process().cores());
+        out.number("gomaxprocs", varz.process().maxProcs());
+        out.decimal("cpu", varz.process().cpu());
+        writeCounters(out, varz.counters());
+        out.object("http_req_stats", nested -> varz.http().requests().forEach(nested::number));
+        out.time("config_load_time", varz.configLoadTime());
+        out.string("config_digest", varz.configDigest());
+        out.stringsUnlessEmpty("tags", varz.tags());
         out.object("feature_flags", ServerBinding::writeFeatureFlags);
-        out.stringUnlessEmpty("system_account", v.systemAccount());
+        out.stringUnlessEmpty("system_account", varz.systemAccount());
         out.object("slow_consumer_stats", VarzJson::writeZeroPerConnectionKind);
         out.object("stale_connection_stats", VarzJson::writeZeroPerConnectionKind);
         out.object("disk_io_wait_stats", nested -> {
@@ -51,35 +51,35 @@ final class VarzJson {
         });
     }
 
-    private static void writeIdentity(GoJsonWriter out, ServerVariables v) {
-        out.string("server_id", v.serverId());
-        out.string("server_name", v.serverName());
-        out.string("version", v.version());
-        out.number("proto", v.proto());
-        out.stringUnlessEmpty("git_commit", v.gitCommit());
-        out.string("go", v.go());
-        out.string("host", v.host());
-        out.number("port", v.port());
-        out.boolUnlessFalse("auth_required", v.authRequired());
-        out.stringsUnlessEmpty("connect_urls", v.connectUrls());
-        out.number("max_connections", v.limits().maxConnections());
-        out.number("ping_interval", v.limits().pingIntervalNanos());
-        out.number("ping_max", v.limits().pingMax());
-        out.string("http_host", v.http().host());
-        out.number("http_port", v.http().port());
+    private static void writeIdentityAndLimits(GoJsonWriter out, ServerVariables varz) {
+        out.string("server_id", varz.serverId());
+        out.string("server_name", varz.serverName());
+        out.string("version", varz.version());
+        out.number("proto", varz.proto());
+        out.stringUnlessEmpty("git_commit", varz.gitCommit());
+        out.string("go", varz.go());
+        out.string("host", varz.host());
+        out.number("port", varz.port());
+        out.boolUnlessFalse("auth_required", varz.authRequired());
+        out.stringsUnlessEmpty("connect_urls", varz.connectUrls());
+        out.number("max_connections", varz.limits().maxConnections());
+        out.number("ping_interval", varz.limits().pingIntervalNanos());
+        out.number("ping_max", varz.limits().pingMax());
+        out.string("http_host", varz.http().host());
+        out.number("http_port", varz.http().port());
         out.string("http_base_path", "");
         out.number("https_port", 0);
-        out.decimal("auth_timeout", v.limits().authTimeout());
-        out.number("max_control_line", v.limits().maxControlLine());
-        out.number("max_payload", v.limits().maxPayload());
-        out.number("max_pending", v.limits().maxPending());
+        out.decimal("auth_timeout", varz.limits().authTimeout());
+        out.number("max_control_line", varz.limits().maxControlLine());
+        out.number("max_payload", varz.limits().maxPayload());
+        out.number("max_pending", varz.limits().maxPending());
     }
 
-    private static void writeJetStream(GoJsonWriter out, ServerVariables v) {
-        ApiJson.write(out, "config", v.jetStreamConfig());
-        ApiJson.write(out, "stats", v.jetStreamStats());
-        ApiJson.write(out, "meta", v.meta());
-        ApiJson.write(out, "limits", v.jetStreamLimits());
+    private static void writeJetStream(GoJsonWriter out, ServerVariables varz) {
+        ApiJson.write(out, "config", varz.jetStreamConfig());
+        ApiJson.write(out, "stats", varz.jetStreamStats());
+        ApiJson.write(out, "meta", varz.meta());
+        ApiJson.write(out, "limits", varz.jetStreamLimits());
     }
 
     private static void writeCounters(GoJsonWriter out, ServerVariables.Counters counters) {

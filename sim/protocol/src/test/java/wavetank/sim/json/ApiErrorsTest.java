@@ -21,18 +21,18 @@ class ApiErrorsTest {
     @Test
     void everyCapturedErrorIsInTheCatalog() throws ReflectiveOperationException {
         Map<Integer, ApiError> catalog = catalog();
-        int captured = 0;
+        int capturedCount = 0;
         for (RecordedExchanges.Exchange exchange : RecordedExchanges.exchanges()) {
             for (JsonNode response : exchange.responses()) {
                 JsonNode error = response.path("error");
                 if (error.has("err_code")) {
-                    captured++;
+                    capturedCount++;
                     ApiError expected = catalog.get(error.get("err_code").asInt());
                     assertMatches(Objects.requireNonNull(expected, error::toString), error);
                 }
             }
         }
-        assertThat(captured).isGreaterThan(40);
+        assertThat(capturedCount).isGreaterThan(40);
     }
 
     private static void assertMatches(ApiError expected, JsonNode captured) {

@@ -26,17 +26,17 @@ import wavetank.sim.gocompat.JsonObject;
  */
 class ExactBytesTest {
     static List<String> responses() {
-        return names(".json");
+        return fileNamesEndingWith(".json");
     }
 
     static List<String> cliStreams() {
-        return names(".txt").stream()
+        return fileNamesEndingWith(".txt").stream()
                 .filter(name -> name.startsWith("cli-stream"))
                 .toList();
     }
 
     static List<String> cliConsumers() {
-        return names(".txt").stream()
+        return fileNamesEndingWith(".txt").stream()
                 .filter(name -> name.startsWith("cli-consumer"))
                 .toList();
     }
@@ -107,7 +107,7 @@ class ExactBytesTest {
         }
     }
 
-    private static List<String> names(String suffix) {
+    private static List<String> fileNamesEndingWith(String suffix) {
         try (Stream<Path> files = Files.list(folder())) {
             return files.map(file -> String.valueOf(file.getFileName()))
                     .filter(name -> name.endsWith(suffix))

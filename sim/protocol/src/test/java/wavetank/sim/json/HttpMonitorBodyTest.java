@@ -27,7 +27,7 @@ final class HttpMonitorBodyTest {
     }
 
     @Test
-    void healthIsCompactAndItsCodeIsTheStatus() {
+    void movesHealthStatusCodeFromBodyToHttpStatus() {
         byte[] unhealthy = bytes(
                 "{\"server\":{},\"data\":{\"status\":\"unavailable\",\"status_code\":404,\"error\":\"JetStream stream"
                         + " \\\"NO\\\" not found\"}}");

@@ -8,16 +8,16 @@ import tools.jackson.databind.JsonNode;
 /** Compares JSON trees, including field order, and counts the matches. */
 final class JsonTreeComparison {
     private final List<String> differences = new ArrayList<>();
-    private int compared;
-    private int equal;
+    private int comparedCount;
+    private int equalCount;
 
     /** Returns the number of fields and elements compared. */
-    int compared() {
-        return compared;
+    int comparedCount() {
+        return comparedCount;
     }
 
-    int equal() {
-        return equal;
+    int equalCount() {
+        return equalCount;
     }
 
     /** Returns one line per difference: path, expected value and actual value. */
@@ -33,23 +33,23 @@ final class JsonTreeComparison {
                 compare(path + "[" + i + "]", expected.path(i), actual.path(i));
             }
         } else {
-            count(expected.equals(actual), path + ": " + expected + " became " + actual);
+            recordResult(expected.equals(actual), path + ": " + expected + " became " + actual);
         }
     }
 
     private void compareObjects(String path, JsonNode expected, JsonNode actual) {
-        List<String> names = List.copyOf(expected.propertyNames());
-        List<String> found = List.copyOf(actual.propertyNames());
-        count(names.equals(found), path + ": fields " + names + " became " + found);
-        Stream.concat(names.stream(), found.stream())
+        List<String> expectedNames = List.copyOf(expected.propertyNames());
+        List<String> actualNames = List.copyOf(actual.propertyNames());
+        recordResult(expectedNames.equals(actualNames), path + ": fields " + expectedNames + " became " + actualNames);
+        Stream.concat(expectedNames.stream(), actualNames.stream())
                 .distinct()
                 .forEach(name -> compare(path + "." + name, expected.path(name), actual.path(name)));
     }
 
-    private void count(boolean same, String difference) {
-        compared++;
+    private void recordResult(boolean same, String difference) {
+        comparedCount++;
         if (same) {
-            equal++;
+            equalCount++;
         } else {
             differences.add(difference);
         }

@@ -50,13 +50,13 @@ class RequestReaderTest {
     void reportsSameErrorsAsRealServer(Observation observation) {
         ApiRequest request = RequestReader.read(
                 observation.subject(), Payload.of(observation.body().getBytes(StandardCharsets.ISO_8859_1)));
-        String text = observation.response().replaceFirst("^(10025 invalid JSON: |400 Bad Request - |400 )", "");
+        String decodeError = observation.response().replaceFirst("^(10025 invalid JSON: |400 Bad Request - |400 )", "");
         if (observation.response().startsWith("10038")) {
             assertThat(request).isInstanceOf(ApiRequest.Unexpected.class);
-        } else if (text.equals(observation.response())) {
+        } else if (decodeError.equals(observation.response())) {
             assertThat(request).isNotInstanceOfAny(Malformed.class, ApiRequest.Unexpected.class);
         } else {
-            assertThat(request).isEqualTo(new Malformed(text));
+            assertThat(request).isEqualTo(new Malformed(decodeError));
         }
     }
 

@@ -16,24 +16,24 @@ class RequestRoundTripTest {
         JsonTreeComparison comparison = new JsonTreeComparison();
         Map<String, Integer> kinds = new TreeMap<>();
         int requests = 0;
-        int same = 0;
+        int unchanged = 0;
         for (RecordedExchanges.Exchange exchange : RecordedExchanges.exchanges()) {
             JsonNode captured = exchange.request();
             if (captured == null || !isSupported(exchange) || isFromOlderCli(exchange.file())) {
                 continue;
             }
-            int before = comparison.differences().size();
+            int differencesBefore = comparison.differences().size();
             ApiRequest request = RequestReader.read(exchange.subject(), Payload.of(captured.toString()));
             String location = exchange.file() + " " + exchange.subject();
             assertThat(request).as(location).isNotInstanceOf(ApiRequest.Malformed.class);
             comparison.compare(location, captured, serialize(request));
             kinds.merge(request.getClass().getSimpleName(), 1, Integer::sum);
             requests++;
-            same += comparison.differences().size() == before ? 1 : 0;
+            unchanged += comparison.differences().size() == differencesBefore ? 1 : 0;
         }
         System.out.printf(
                 "requests: %d of %d equal, fields: %d of %d equal, %s%n",
-                same, requests, comparison.equal(), comparison.compared(), kinds);
+                unchanged, requests, comparison.equalCount(), comparison.comparedCount(), kinds);
         assertThat(comparison.differences()).isEmpty();
         assertThat(requests).isGreaterThan(40);
     }

@@ -13,18 +13,18 @@ import wavetank.sim.gocompat.JsonException;
 
 /** Tests parsing of unusual, outdated and malformed responses. */
 class ResponseReaderTest {
-    private static final String TYPE = "{\"type\":\"io.nats.jetstream.api.v1.";
+    private static final String BODY_PREFIX = "{\"type\":\"io.nats.jetstream.api.v1.";
 
     @Test
     void ignoresUnknownFields() {
-        ApiResponse response =
-                read(TYPE + "stream_names_response\",\"future\":{\"a\":[1,{}]},\"total\":1,\"streams\":[\"S\"]}");
+        ApiResponse response = read(
+                BODY_PREFIX + "stream_names_response\",\"future\":{\"a\":[1,{}]},\"total\":1,\"streams\":[\"S\"]}");
         assertThat(((ApiResponse.StreamNames) response).streams()).containsExactly("S");
     }
 
     @Test
     void readsMissingFieldsAsZero() {
-        var info = ((ApiResponse.Stream) read(TYPE + "stream_info_response\"}")).info();
+        var info = ((ApiResponse.Stream) read(BODY_PREFIX + "stream_info_response\"}")).info();
         assertThat(info.config().name()).isEmpty();
         assertThat(info.cluster()).isNull();
         assertThat(info.state().messages()).isZero();
@@ -38,15 +38,15 @@ class ResponseReaderTest {
         assertThatThrownBy(() -> read("{\"a\":1}"))
                 .isInstanceOf(JsonException.class)
                 .hasMessage("not a JetStream API response");
-        assertThatThrownBy(() -> read(TYPE + "new_response\"}"))
+        assertThatThrownBy(() -> read(BODY_PREFIX + "new_response\"}"))
                 .isInstanceOf(JsonException.class)
                 .hasMessageContaining("unknown response type");
     }
 
     /** For any input, both readers return a record or throw {@link JsonException}. */
     @Property
-    void readersHandleArbitraryBytes(@ForAll byte[] bytes, @ForAll boolean object) {
-        byte[] body = object
+    void readersHandleArbitraryBytes(@ForAll byte[] bytes, @ForAll boolean startsWithBrace) {
+        byte[] body = startsWithBrace
                 ? ("{" + new String(bytes, StandardCharsets.ISO_8859_1)).getBytes(StandardCharsets.ISO_8859_1)
                 : bytes;
         assertThat(RequestReader.read("$JS.API.STREAM.CREATE.S", Payload.of(body)))

@@ -30,25 +30,25 @@ class ResponseRoundTripTest {
         JsonTreeComparison comparison = new JsonTreeComparison();
         Map<String, Integer> kinds = new TreeMap<>();
         int responses = 0;
-        int same = 0;
+        int unchanged = 0;
         for (RecordedExchanges.Exchange exchange : RecordedExchanges.exchanges()) {
             for (JsonNode captured : exchange.responses()) {
                 if (!isSupported(captured)) {
                     continue;
                 }
-                int before = comparison.differences().size();
+                int differencesBefore = comparison.differences().size();
                 ApiResponse response = ResponseReader.read(Payload.of(captured.toString()));
                 JsonNode written = RecordedExchanges.JSON.readTree(
                         ResponseWriter.write(response).toBytes());
                 comparison.compare(exchange.file() + " " + exchange.subject(), captured, written);
                 kinds.merge(response.getClass().getSimpleName(), 1, Integer::sum);
                 responses++;
-                same += comparison.differences().size() == before ? 1 : 0;
+                unchanged += comparison.differences().size() == differencesBefore ? 1 : 0;
             }
         }
         System.out.printf(
                 "responses: %d of %d equal, fields: %d of %d equal, %s%n",
-                same, responses, comparison.equal(), comparison.compared(), kinds);
+                unchanged, responses, comparison.equalCount(), comparison.comparedCount(), kinds);
         assertThat(comparison.differences()).isEmpty();
         assertThat(responses).isGreaterThan(100);
     }
@@ -86,7 +86,8 @@ class ResponseRoundTripTest {
                 }
             }
         }
-        System.out.printf("bodies: %s, fields: %d of %d equal%n", kinds, comparison.equal(), comparison.compared());
+        System.out.printf(
+                "bodies: %s, fields: %d of %d equal%n", kinds, comparison.equalCount(), comparison.comparedCount());
         assertThat(comparison.differences()).isEmpty();
         assertThat(kinds.keySet())
                 .contains("HealthStatus", "RaftGroups", "ServerVariables", "RouteList", "GatewayList", "AccountReport");

@@ -55,40 +55,40 @@ final class CauseLog implements ClusterObserver {
     }
 
     private final long targetStep;
-    private final LongSupplier steps;
+    private final LongSupplier currentStep;
     private final SortedMap<String, Deque<Cause>> eventsByMember = new TreeMap<>();
     private @Nullable Cause lastExternal;
-    private @Nullable Cause last;
-    private @Nullable Cause found;
+    private @Nullable Cause lastEvent;
+    private @Nullable Cause targetEvent;
 
     /**
      * Creates a log.
      *
      * @param targetStep the event loop step to capture
-     * @param steps supplies the current step number
+     * @param currentStep supplies the current step number
      */
-    CauseLog(long targetStep, LongSupplier steps) {
+    CauseLog(long targetStep, LongSupplier currentStep) {
         this.targetStep = targetStep;
-        this.steps = steps;
+        this.currentStep = currentStep;
     }
 
     /** Returns the event of the target step, or null if that step had no recorded event. */
     @Nullable
-    Cause found() {
-        return found;
+    Cause targetEvent() {
+        return targetEvent;
     }
 
     /** Returns the most recent event, or null if there is none. */
     @Nullable
-    Cause last() {
-        return last;
+    Cause lastEvent() {
+        return lastEvent;
     }
 
     private Cause record(long now, int server, String description, @Nullable Cause predecessor) {
-        Cause cause = new Cause(steps.getAsLong(), now, server, description, predecessor);
-        last = cause;
+        Cause cause = new Cause(currentStep.getAsLong(), now, server, description, predecessor);
+        lastEvent = cause;
         if (cause.step == targetStep) {
-            found = cause;
+            targetEvent = cause;
         }
         return cause;
     }
@@ -124,7 +124,7 @@ final class CauseLog implements ClusterObserver {
     @Override
     public void afterStep(long now, String group, RaftView view) {
         Cause newest = recentEvents(group, view.self()).peekLast();
-        if (newest == null || newest.step != steps.getAsLong()) {
+        if (newest == null || newest.step != currentStep.getAsLong()) {
             boolean isExternal = lastExternal != null && lastExternal.time == now;
             String description = isExternal ? "handles an external event" : "a timer fires";
             remember(

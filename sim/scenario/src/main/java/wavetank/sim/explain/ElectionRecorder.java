@@ -57,21 +57,21 @@ public final class ElectionRecorder implements ClusterObserver {
         final SortedMap<Integer, Long> campaignTerms = new TreeMap<>();
 
         @Nullable
-        Election last;
+        Election lastElection;
     }
 
     private final SortedMap<String, GroupState> groups = new TreeMap<>();
     private final SortedMap<Integer, Long> stateChangeTimes = new TreeMap<>();
 
     /** Returns the cluster time (µs) of the server's last state change, or −1 if there was none. */
-    public long changedAt(int server) {
+    public long lastStateChangeAt(int server) {
         return stateChangeTimes.getOrDefault(server, -1L);
     }
 
     /** Returns the group's last completed election. */
     Optional<Election> lastElection(String group) {
         GroupState state = groups.get(group);
-        return state == null ? Optional.empty() : Optional.ofNullable(state.last);
+        return state == null ? Optional.empty() : Optional.ofNullable(state.lastElection);
     }
 
     /** Returns the group's election in progress, if any. */
@@ -112,14 +112,14 @@ public final class ElectionRecorder implements ClusterObserver {
         group.previousLeader = server;
         group.leader = NO_SERVER;
         group.lostAt = now;
-        group.steps.add(new ElectionStep(now, server, description + describeLastContact(group, server)));
+        group.steps.add(new ElectionStep(now, server, description + encodeLastContacts(group, server)));
     }
 
     /**
      * Encodes when each peer last had contact with the leader, as {@code |peer@time peer@time}. Must be called when the
      * leader is lost, because a campaign resets these times.
      */
-    private static String describeLastContact(GroupState group, int leader) {
+    private static String encodeLastContacts(GroupState group, int leader) {
         List<String> contacts = new ArrayList<>();
         group.views.forEach((peer, view) -> {
             if (peer != leader && view.lastContact(leader) >= 0) {
@@ -133,7 +133,8 @@ public final class ElectionRecorder implements ClusterObserver {
     public void onLeadershipChange(long now, String group, int server, boolean leader, long term) {
         GroupState state = stateOf(group);
         if (leader) {
-            state.last = new Election(state.previousLeader, state.lostAt, server, term, state.wonAt, now, state.steps);
+            state.lastElection =
+                    new Election(state.previousLeader, state.lostAt, server, term, state.wonAt, now, state.steps);
             state.leader = server;
             state.steps = new ArrayList<>();
             state.wonAt = -1;
@@ -185,7 +186,7 @@ public final class ElectionRecorder implements ClusterObserver {
 
     /** Predicts the vote and describes its reason (NATS {@code processVoteRequest}; Raft §5.4.1). */
     private static String describeVote(RaftView voter, Message m) {
-        String log = voter.lastTerm() + ":" + voter.lastIndex();
+        String voterLastEntry = voter.lastTerm() + ":" + voter.lastIndex();
         if (m.term < voter.term()) {
             return "no: already in term " + voter.term();
         }
@@ -193,10 +194,10 @@ public final class ElectionRecorder implements ClusterObserver {
         if (sameTerm && voter.votedFor() != NO_SERVER && voter.votedFor() != m.from) {
             return "no: in term " + m.term + " it voted for #" + voter.votedFor();
         }
-        boolean newer =
+        boolean voterLogIsNewer =
                 voter.lastTerm() > m.prevTerm || (voter.lastTerm() == m.prevTerm && voter.lastIndex() > m.prevIndex);
-        return newer
-                ? "no: its last entry " + log + " is newer than " + m.prevTerm + ":" + m.prevIndex
-                : "yes: has not voted in term " + m.term + ", its last entry " + log + " is not newer";
+        return voterLogIsNewer
+                ? "no: its last entry " + voterLastEntry + " is newer than " + m.prevTerm + ":" + m.prevIndex
+                : "yes: has not voted in term " + m.term + ", its last entry " + voterLastEntry + " is not newer";
     }
 }

@@ -26,7 +26,7 @@ public interface ExplainContext {
     List<StreamAssignment> streams();
 
     /** Converts cluster time to µs since t0, the end of setup. */
-    long sinceStart(long clusterTime);
+    long toRunTime(long clusterTime);
 
     /** Returns the meta group and the groups of all assigned streams and consumers. */
     List<GroupRef> allGroups();
@@ -71,7 +71,7 @@ public interface ExplainContext {
      * Replays the run from its start to the current instant, with the observer that the given factory creates for the
      * new cluster.
      */
-    void replay(Function<SimCluster, ClusterObserver> observer);
+    void replay(Function<SimCluster, ClusterObserver> observerFactory);
 
     /** A copy of the simulation that may be modified. */
     interface Fork extends ExplainContext {

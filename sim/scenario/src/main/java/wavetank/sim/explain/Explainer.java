@@ -84,47 +84,48 @@ public final class Explainer {
                     + "' is not a group: expected a stream, 'STREAM > CONSUMER' or meta");
         }
         if (!context.allGroups().contains(group)) {
-            List<String> known =
+            List<String> existingNames =
                     context.allGroups().stream().map(GroupRef::text).toList();
             String kind = group instanceof GroupRef.Consumer ? "consumer" : "stream";
             throw new InvalidQuestionException(
-                    "unknown " + kind + " '" + group.text() + "'" + suggestion(group.text(), known));
+                    "unknown " + kind + " '" + group.text() + "'" + suggestion(group.text(), existingNames));
         }
         return group;
     }
 
     /** Returns the named stream, or throws {@link InvalidQuestionException} if it does not exist. */
     StreamAssignment resolveStream(String name) {
-        List<String> known = new ArrayList<>();
+        List<String> existingNames = new ArrayList<>();
         for (StreamAssignment stream : context.streams()) {
             if (stream.name().equals(name)) {
                 return stream;
             }
-            known.add(stream.name());
+            existingNames.add(stream.name());
         }
-        throw new InvalidQuestionException("unknown stream '" + name + "'" + suggestion(name, known));
+        throw new InvalidQuestionException("unknown stream '" + name + "'" + suggestion(name, existingNames));
     }
 
     /** Returns the named server, or throws {@link InvalidQuestionException} if it does not exist. */
     SimServer resolveServer(String name) {
         SimServer server = context.cluster().server(name);
         if (server == null) {
-            List<String> known =
+            List<String> existingNames =
                     context.cluster().servers().stream().map(SimServer::name).toList();
-            throw new InvalidQuestionException("unknown server '" + name + "'" + suggestion(name, known));
+            throw new InvalidQuestionException("unknown server '" + name + "'" + suggestion(name, existingNames));
         }
         return server;
     }
 
-    private static String suggestion(String name, List<String> known) {
-        String didYouMean = SpellingSuggester.didYouMean(name, known);
+    private static String suggestion(String name, List<String> existingNames) {
+        String didYouMean = SpellingSuggester.didYouMean(name, existingNames);
         if (!didYouMean.isEmpty()) {
             return didYouMean;
         }
-        return known.isEmpty()
+        return existingNames.isEmpty()
                 ? " (none exists)"
                 : " (known: "
                         + String.join(
-                                ", ", new TreeSet<>(known).stream().limit(8).toList()) + ")";
+                                ", ",
+                                new TreeSet<>(existingNames).stream().limit(8).toList()) + ")";
     }
 }

@@ -38,7 +38,7 @@ final class LagExplainer {
         facts.put("question", "lag");
         facts.put("group", group.text());
         facts.put("server", peer.name());
-        facts.put("at_us", context.sinceStart(context.cluster().now()));
+        facts.put("at_us", context.toRunTime(context.cluster().now()));
         SimServer leader = context.leader(group).orElse(null);
         RaftView followerView = context.view(peer, group);
         RaftView leaderView = leader == null ? null : context.view(leader, group);
@@ -58,9 +58,9 @@ final class LagExplainer {
         if (leader != null && leader != peer) {
             addLinkRow(leader, peer);
         }
-        List<String> disk = context.diskFaults(peer);
-        facts.put("disk", disk);
-        addRow("disk", disk.isEmpty() ? "no fault" : String.join(", ", disk));
+        List<String> diskFaults = context.diskFaults(peer);
+        facts.put("disk", diskFaults);
+        addRow("disk", diskFaults.isEmpty() ? "no fault" : String.join(", ", diskFaults));
         for (List<String> row : rows) {
             lines.addAll(TextLayout.wrap(String.format(Locale.ROOT, "  %-10s", row.get(0)) + row.get(1), 12));
         }
@@ -86,29 +86,29 @@ final class LagExplainer {
         if (leaderView == null || inspector == null) {
             return "current: it is the only replica";
         }
-        String offline = inspector.considersOffline(peer.index()) ? "offline and " : "";
+        String offlinePrefix = inspector.considersOffline(peer.index()) ? "offline and " : "";
         long sinceContact = context.cluster().now() - leaderView.lastContact(peer.index());
         if (pendingCatchupMessages(group, peer, leader) > 0) {
-            return offline + "outdated: a stream catch-up is in progress";
+            return offlinePrefix + "outdated: a stream catch-up is in progress";
         }
         if (leaderView.lag(peer.index()) > 0) {
-            return offline + "outdated: it is missing committed entries (raft.go Peers)";
+            return offlinePrefix + "outdated: it is missing committed entries (raft.go Peers)";
         }
         if (leaderView.lastContact(peer.index()) < 0 || sinceContact > STALE_AFTER) {
-            return offline + "outdated: no contact for more than 10 s (clusterInfo)";
+            return offlinePrefix + "outdated: no contact for more than 10 s (clusterInfo)";
         }
-        return offline + "current: it has all committed entries and responded within the last 10 s";
+        return offlinePrefix + "current: it has all committed entries and responded within the last 10 s";
     }
 
     private void addContactRow(RaftView leaderView, SimServer peer) {
         long lastContact = leaderView.lastContact(peer.index());
         long ago = context.cluster().now() - lastContact;
-        facts.put("last_heard_us", lastContact < 0 ? -1 : context.sinceStart(lastContact));
+        facts.put("last_heard_us", lastContact < 0 ? -1 : context.toRunTime(lastContact));
         addRow(
                 "contact",
                 lastContact < 0
                         ? "never seen by the leader"
-                        : "last seen " + TextLayout.formatClock(context.sinceStart(lastContact)) + ", "
+                        : "last seen " + TextLayout.formatClock(context.toRunTime(lastContact)) + ", "
                                 + DurationFormat.formatSeconds(ago) + " ago");
     }
 
@@ -144,18 +144,20 @@ final class LagExplainer {
     }
 
     private void addCatchupRows(GroupRef group, SimServer peer, @Nullable SimServer leader) {
-        long missing = leader == null ? 0 : pendingCatchupMessages(group, peer, leader);
-        facts.put("catchup_messages", missing);
-        if (missing > 0) {
-            addRow("catch-up", "stream, in progress: " + Numbers.formatGrouped(missing) + " messages remaining");
+        long remainingMessages = leader == null ? 0 : pendingCatchupMessages(group, peer, leader);
+        facts.put("catchup_messages", remainingMessages);
+        if (remainingMessages > 0) {
+            addRow(
+                    "catch-up",
+                    "stream, in progress: " + Numbers.formatGrouped(remainingMessages) + " messages remaining");
         }
         if (group instanceof GroupRef.Stream stream && leader != null && leader != peer) {
             StreamNode followerReplica = replica(peer, stream);
             StreamNode leaderReplica = replica(leader, stream);
             if (followerReplica != null && leaderReplica != null) {
-                long messages = leaderReplica.store().messages()
+                long messagesBehind = leaderReplica.store().messages()
                         - followerReplica.store().messages();
-                facts.put("messages_behind", messages);
+                facts.put("messages_behind", messagesBehind);
                 addRow(
                         "messages",
                         Numbers.formatGrouped(followerReplica.store().messages()) + " of "

@@ -17,7 +17,7 @@ import wavetank.sim.scenario.text.DurationFormat;
 
 /** Explains how a group's leader was elected, or why the group has no leader. */
 final class LeaderExplainer {
-    private static final Pattern PEER = Pattern.compile("#(\\d+)");
+    private static final Pattern SERVER_PLACEHOLDER = Pattern.compile("#(\\d+)");
     private static final Pattern LAST_CONTACT = Pattern.compile("(\\d+)@(\\d+)");
 
     private final ExplainContext context;
@@ -33,17 +33,17 @@ final class LeaderExplainer {
         facts.put("question", "leader");
         facts.put("group", group.text());
         facts.put("asked", String.join(" ", words));
-        facts.put("at_us", context.sinceStart(context.cluster().now()));
-        String raft = context.raftGroup(group);
+        facts.put("at_us", context.toRunTime(context.cluster().now()));
+        String raftGroup = context.raftGroup(group);
         Optional<ElectionRecorder> recorder = context.elections();
         SimServer leader = context.leader(group).orElse(null);
         facts.put("leader", leader == null ? "" : leader.name());
         if (context.peers(group).size() == 1 && !(group instanceof GroupRef.Meta)) {
             explainSingleReplica(group);
         } else if (leader == null) {
-            Optional<Election> ongoing = recorder.flatMap(elections -> elections.ongoingElection(raft));
+            Optional<Election> ongoing = recorder.flatMap(elections -> elections.ongoingElection(raftGroup));
             lines.add(TextLayout.justify(
-                            group.text() + ": no leader" + raftGroupSuffix(raft, group),
+                            group.text() + ": no leader" + raftGroupSuffix(raftGroup, group),
                             ongoing.filter(o -> o.lostAt() >= 0)
                                     .map(o -> "leaderless for "
                                             + DurationFormat.formatSeconds(
@@ -57,40 +57,40 @@ final class LeaderExplainer {
                         + " required peers available (see: explain quorum " + group.text() + ")");
             }
         } else {
-            explainLeader(group, raft, leader, recorder.flatMap(elections -> elections.lastElection(raft)));
+            explainLeader(group, raftGroup, leader, recorder.flatMap(elections -> elections.lastElection(raftGroup)));
         }
         return new Explanation(lines, facts);
     }
 
     private void explainSingleReplica(GroupRef group) {
-        SimServer only = context.peers(group).get(0);
-        lines.add(group.text() + ": " + only.name() + " has the only replica (R1) and is leader without an election"
+        SimServer onlyPeer = context.peers(group).get(0);
+        lines.add(group.text() + ": " + onlyPeer.name() + " has the only replica (R1) and is leader without an election"
                 + (context.leader(group).isPresent()
                         ? ""
-                        : " once it is back (it is " + QuorumExplainer.stateName(only) + ")"));
+                        : " once it is back (it is " + QuorumExplainer.stateName(onlyPeer) + ")"));
     }
 
-    private static String raftGroupSuffix(String raft, GroupRef group) {
-        return group instanceof GroupRef.Meta || raft.isEmpty() ? "" : " (" + raft + ")";
+    private static String raftGroupSuffix(String raftGroup, GroupRef group) {
+        return group instanceof GroupRef.Meta || raftGroup.isEmpty() ? "" : " (" + raftGroup + ")";
     }
 
-    private void explainLeader(GroupRef group, String raft, SimServer leader, Optional<Election> found) {
-        if (found.isEmpty() || found.get().leader() != leader.index()) {
-            lines.add(group.text() + ": " + leader.name() + " is leader" + raftGroupSuffix(raft, group));
+    private void explainLeader(GroupRef group, String raftGroup, SimServer leader, Optional<Election> lastElection) {
+        if (lastElection.isEmpty() || lastElection.get().leader() != leader.index()) {
+            lines.add(group.text() + ": " + leader.name() + " is leader" + raftGroupSuffix(raftGroup, group));
             return;
         }
-        Election election = found.get();
-        String leaderless = election.lostAt() < 0
+        Election election = lastElection.get();
+        String leaderlessNote = election.lostAt() < 0
                 ? ""
                 : "leaderless for " + DurationFormat.formatSeconds(election.announcedAt() - election.lostAt());
         facts.put("term", election.term());
-        facts.put("since_us", context.sinceStart(election.announcedAt()));
+        facts.put("since_us", context.toRunTime(election.announcedAt()));
         facts.put("leaderless_us", election.lostAt() < 0 ? -1 : election.announcedAt() - election.lostAt());
         lines.add(TextLayout.justify(
                         group.text() + ": " + leader.name() + " has been leader since "
                                 + formatClock(election.announcedAt()) + ", term " + election.term()
-                                + raftGroupSuffix(raft, group),
-                        leaderless)
+                                + raftGroupSuffix(raftGroup, group),
+                        leaderlessNote)
                 .stripTrailing());
         addSteps(election);
         lines.add("  " + formatClock(election.announcedAt()) + "  " + leader.name()
@@ -104,8 +104,8 @@ final class LeaderExplainer {
             String text = describe(step, election);
             lines.addAll(TextLayout.wrap("  " + formatClock(step.time()) + "  " + text, 16));
             Map<String, Object> fact = new LinkedHashMap<>();
-            fact.put("at_us", context.sinceStart(step.time()));
-            fact.put("server", name(step.server()));
+            fact.put("at_us", context.toRunTime(step.time()));
+            fact.put("server", serverName(step.server()));
             fact.put("text", text);
             stepFacts.add(fact);
         }
@@ -115,13 +115,14 @@ final class LeaderExplainer {
     /** Formats a step. The part of its description after {@code |} holds server indexes and times. */
     private String describe(ElectionStep step, Election election) {
         String[] parts = step.description().split("\\|", 2);
-        String description =
-                name(step.server()) + " " + PEER.matcher(parts[0]).replaceAll(m -> name(Integer.parseInt(m.group(1))));
+        String description = serverName(step.server()) + " "
+                + SERVER_PLACEHOLDER.matcher(parts[0]).replaceAll(m -> serverName(Integer.parseInt(m.group(1))));
         if (step.server() == election.previousLeader() && step.time() == election.lostAt()) {
             return description + " (was leader)" + describeLastContacts(parts.length > 1 ? parts[1] : "");
         }
         if (parts[0].startsWith("votes ")) {
-            return description + " (requested by " + name(Integer.parseInt(parts[1])) + "; raft.go processVoteRequest)";
+            return description + " (requested by " + serverName(Integer.parseInt(parts[1]))
+                    + "; raft.go processVoteRequest)";
         }
         return parts[0].startsWith("starts an election") ? description + describeDelay(step, election) : description;
     }
@@ -140,17 +141,17 @@ final class LeaderExplainer {
         List<String> contacts = new ArrayList<>();
         Matcher contact = LAST_CONTACT.matcher(details);
         while (contact.find()) {
-            contacts.add(
-                    name(Integer.parseInt(contact.group(1))) + " at " + formatClock(Long.parseLong(contact.group(2))));
+            contacts.add(serverName(Integer.parseInt(contact.group(1))) + " at "
+                    + formatClock(Long.parseLong(contact.group(2))));
         }
         return contacts.isEmpty() ? "" : "; last seen by " + String.join(", ", contacts);
     }
 
-    private String name(int server) {
+    private String serverName(int server) {
         return context.cluster().servers().get(server).name();
     }
 
     private String formatClock(long at) {
-        return TextLayout.formatClock(context.sinceStart(at));
+        return TextLayout.formatClock(context.toRunTime(at));
     }
 }

@@ -78,13 +78,13 @@ final class PeerRemoveExplainer {
                 .map(leader -> fork.view(leader, new GroupRef.Meta()))
                 .orElse(null);
         int peersBefore = meta == null ? 0 : Long.bitCount(meta.peers());
-        SortedSet<String> hadQuorum = groupsWithQuorum(fork);
+        SortedSet<String> groupsWithQuorumBefore = recordQuorumBeforeRemoval(fork);
         long start = fork.cluster().now();
         String response = fork.request("$JS.API.SERVER.REMOVE", "{\"peer\":\"" + removed.name() + "\"}", "admin");
         if (reportIfRejected("Removing " + removed.name() + " from " + removed.cluster(), response)) {
             return;
         }
-        settle(fork, hadQuorum, () -> isEvacuated(fork, removed, before));
+        settle(fork, groupsWithQuorumBefore, () -> areStreamsReassigned(fork, removed, before));
         RemovalEffects effects = computeEffects(fork, before, assets(fork), removed);
         lines.add("Removing " + removed.name() + " from " + removed.cluster() + " would");
         int peersAfter = fork.leader(new GroupRef.Meta())
@@ -128,12 +128,12 @@ final class PeerRemoveExplainer {
         facts.put("stream", stream.name());
         if (!stream.group().isMember(removed.index())) {
             throw new InvalidQuestionException(removed.name() + " is not a peer of " + stream.name() + " (peers: "
-                    + names(stream.group().peers()) + ")");
+                    + serverNames(stream.group().peers()) + ")");
         }
         ExplainContext.Fork fork = context.fork();
         SortedMap<String, Asset> before = assets(fork);
         before.keySet().retainAll(List.of(stream.name()));
-        SortedSet<String> hadQuorum = groupsWithQuorum(fork);
+        SortedSet<String> groupsWithQuorumBefore = recordQuorumBeforeRemoval(fork);
         long start = fork.cluster().now();
         String response = fork.request(
                 "$JS.API.STREAM.PEER.REMOVE." + stream.name(), "{\"peer\":\"" + removed.name() + "\"}", "app");
@@ -141,7 +141,7 @@ final class PeerRemoveExplainer {
         if (reportIfRejected(heading, response)) {
             return;
         }
-        settle(fork, hadQuorum, () -> isEvacuated(fork, removed, before));
+        settle(fork, groupsWithQuorumBefore, () -> areStreamsReassigned(fork, removed, before));
         SortedMap<String, Asset> after = assets(fork);
         after.keySet().retainAll(List.of(stream.name()));
         lines.add(heading + " would");
@@ -178,7 +178,7 @@ final class PeerRemoveExplainer {
     }
 
     /** Records the groups that tolerate no further failure, and returns those that have a quorum. */
-    private SortedSet<String> groupsWithQuorum(ExplainContext fork) {
+    private SortedSet<String> recordQuorumBeforeRemoval(ExplainContext fork) {
         SortedSet<String> groups = new TreeSet<>();
         for (GroupRef group : fork.allGroups()) {
             QuorumExplainer.QuorumStatus status = QuorumExplainer.statusOf(fork, group);
@@ -193,14 +193,17 @@ final class PeerRemoveExplainer {
     }
 
     /** Runs until the assets are reassigned, then until the new replicas are current. */
-    private void settle(ExplainContext.Fork fork, SortedSet<String> hadQuorum, BooleanSupplier isReassigned) {
-        boolean replaced = await(fork, isReassigned, REASSIGNMENT_TIMEOUT);
-        recordQuorumRisks(fork, hadQuorum);
-        if (!replaced) {
+    private void settle(
+            ExplainContext.Fork fork, SortedSet<String> groupsWithQuorumBefore, BooleanSupplier isReassigned) {
+        boolean reassigned = await(fork, isReassigned, REASSIGNMENT_TIMEOUT);
+        recordQuorumRisks(fork, groupsWithQuorumBefore);
+        if (!reassigned) {
             facts.put("settled", false);
         }
         boolean caughtUp = await(
-                fork, () -> fork.allGroups().stream().allMatch(g -> isCaughtUp(fork, g, hadQuorum)), CATCH_UP_TIMEOUT);
+                fork,
+                () -> fork.allGroups().stream().allMatch(g -> isCaughtUp(fork, g, groupsWithQuorumBefore)),
+                CATCH_UP_TIMEOUT);
         facts.put("copied", caughtUp);
     }
 
@@ -217,18 +220,19 @@ final class PeerRemoveExplainer {
         return true;
     }
 
-    private void recordQuorumRisks(ExplainContext fork, SortedSet<String> hadQuorum) {
+    private void recordQuorumRisks(ExplainContext fork, SortedSet<String> groupsWithQuorumBefore) {
         for (GroupRef group : fork.allGroups()) {
-            if (!hadQuorum.contains(group.text()) || fork.peers(group).size() < 2) {
+            if (!groupsWithQuorumBefore.contains(group.text())
+                    || fork.peers(group).size() < 2) {
                 continue;
             }
             QuorumExplainer.QuorumStatus status = QuorumExplainer.statusOf(fork, group);
-            long ready = status.connected().stream()
+            long currentReplicas = status.connected().stream()
                     .filter(s -> isCurrent(fork, group, s))
                     .count();
-            if (ready < status.quorum()) {
+            if (currentReplicas < status.quorum()) {
                 lostQuorumDuringMove.add(group.text());
-            } else if (ready == status.quorum() && !atRiskBefore.contains(group.text())) {
+            } else if (currentReplicas == status.quorum() && !atRiskBefore.contains(group.text())) {
                 atRiskDuringMove.add(group.text());
             }
         }
@@ -243,15 +247,15 @@ final class PeerRemoveExplainer {
                 || leaderView.isPeerCurrent(peer.index(), fork.cluster().now());
     }
 
-    private static boolean isCaughtUp(ExplainContext fork, GroupRef group, SortedSet<String> hadQuorum) {
-        if (!hadQuorum.contains(group.text())) {
+    private static boolean isCaughtUp(ExplainContext fork, GroupRef group, SortedSet<String> groupsWithQuorumBefore) {
+        if (!groupsWithQuorumBefore.contains(group.text())) {
             return true;
         }
         for (SimServer peer : fork.peers(group)) {
             if (peer.isRunning() && !peer.isPaused() && !isCurrent(fork, group, peer)) {
                 return false;
             }
-            StreamNode node = node(fork, group, fork.leader(group).orElse(null));
+            StreamNode node = streamNodeOrNull(fork, group, fork.leader(group).orElse(null));
             if (node != null && node.catchupLag(peer.index()) > 0) {
                 return false;
             }
@@ -259,7 +263,8 @@ final class PeerRemoveExplainer {
         return fork.leader(group).isPresent();
     }
 
-    private static @Nullable StreamNode node(ExplainContext fork, GroupRef group, @Nullable SimServer server) {
+    private static @Nullable StreamNode streamNodeOrNull(
+            ExplainContext fork, GroupRef group, @Nullable SimServer server) {
         ServerInspector inspector = server == null ? null : server.inspectorOrNull();
         return inspector == null || !(group instanceof GroupRef.Stream stream)
                 ? null
@@ -267,10 +272,11 @@ final class PeerRemoveExplainer {
     }
 
     /** Returns whether every stream that had a replica on the removed server has a new assignment. */
-    private static boolean isEvacuated(ExplainContext fork, SimServer removed, SortedMap<String, Asset> before) {
-        SortedMap<String, Asset> now = assets(fork);
+    private static boolean areStreamsReassigned(
+            ExplainContext fork, SimServer removed, SortedMap<String, Asset> before) {
+        SortedMap<String, Asset> after = assets(fork);
         for (Map.Entry<String, Asset> entry : before.entrySet()) {
-            Asset asset = now.get(entry.getKey());
+            Asset asset = after.get(entry.getKey());
             boolean wasMember = entry.getValue().stream().group().isMember(removed.index());
             if (wasMember && asset != null && asset.stream().equals(entry.getValue().stream())) {
                 return false;
@@ -295,14 +301,14 @@ final class PeerRemoveExplainer {
     // ---- effects
 
     private final class RemovalEffects {
-        final List<Object> moved = new ArrayList<>();
+        final List<Object> moveFacts = new ArrayList<>();
         final List<String> moveDescriptions = new ArrayList<>();
         final List<String> underReplicatedDescriptions = new ArrayList<>();
         final List<String> underReplicatedNames = new ArrayList<>();
-        final List<String> lost = new ArrayList<>();
-        final List<String> stuck = new ArrayList<>();
+        final List<String> streamsLosingData = new ArrayList<>();
+        final List<String> unavailableStreams = new ArrayList<>();
         final List<String> stillAssigned = new ArrayList<>();
-        final List<String> dropped = new ArrayList<>();
+        final List<String> droppedConsumers = new ArrayList<>();
         final String stillAssignedReason;
         int movedConsumers;
         long bytes;
@@ -315,12 +321,12 @@ final class PeerRemoveExplainer {
         }
 
         void report(long elapsed) {
-            facts.put("moved", moved);
+            facts.put("moved", moveFacts);
             facts.put("short", underReplicatedNames);
-            facts.put("lost_data", lost);
-            facts.put("stuck", stuck);
+            facts.put("lost_data", streamsLosingData);
+            facts.put("stuck", unavailableStreams);
             facts.put("left", stillAssigned);
-            facts.put("dropped_consumers", dropped);
+            facts.put("dropped_consumers", droppedConsumers);
             facts.put("moved_consumers", movedConsumers);
             facts.put("bytes", bytes);
             facts.put("took_us", elapsed);
@@ -328,32 +334,32 @@ final class PeerRemoveExplainer {
             facts.put("quorum_close", List.copyOf(atRiskDuringMove));
             if (moveDescriptions.isEmpty()
                     && underReplicatedDescriptions.isEmpty()
-                    && stuck.isEmpty()
+                    && unavailableStreams.isEmpty()
                     && stillAssigned.isEmpty()) {
                 addLine("move nothing: the server has no streams");
             }
             if (!moveDescriptions.isEmpty()) {
-                addLine("move " + TextLayout.plural(moved.size(), "stream") + ": " + abbreviate(moveDescriptions) + "; "
-                        + Humanize.bytes(bytes) + " in total, about " + DurationFormat.formatSeconds(elapsed));
+                addLine("move " + TextLayout.plural(moveFacts.size(), "stream") + ": " + abbreviate(moveDescriptions)
+                        + "; " + Humanize.bytes(bytes) + " in total, about " + DurationFormat.formatSeconds(elapsed));
             }
             if (!underReplicatedDescriptions.isEmpty()) {
                 addLine("leave " + TextLayout.plural(underReplicatedDescriptions.size(), "stream")
                         + " under-replicated: " + abbreviate(underReplicatedDescriptions));
             }
-            if (!lost.isEmpty()) {
-                addLine("lose the data of " + TextLayout.plural(lost.size(), "stream") + ": " + abbreviate(lost)
-                        + " (R1: the server has the only replica)");
+            if (!streamsLosingData.isEmpty()) {
+                addLine("lose the data of " + TextLayout.plural(streamsLosingData.size(), "stream") + ": "
+                        + abbreviate(streamsLosingData) + " (R1: the server has the only replica)");
             }
-            if (!stuck.isEmpty()) {
-                addLine("leave " + TextLayout.plural(stuck.size(), "stream") + " unavailable: " + abbreviate(stuck)
-                        + " (R1, and no other server is eligible)");
+            if (!unavailableStreams.isEmpty()) {
+                addLine("leave " + TextLayout.plural(unavailableStreams.size(), "stream") + " unavailable: "
+                        + abbreviate(unavailableStreams) + " (R1, and no other server is eligible)");
             }
             if (!stillAssigned.isEmpty()) {
                 addLine("leave " + TextLayout.plural(stillAssigned.size(), "stream")
                         + " assigned to the removed server: " + abbreviate(stillAssigned) + stillAssignedReason);
             }
-            if (!dropped.isEmpty() || movedConsumers > 0) {
-                addLine("drop " + TextLayout.plural(dropped.size(), "ephemeral consumer") + ", move "
+            if (!droppedConsumers.isEmpty() || movedConsumers > 0) {
+                addLine("drop " + TextLayout.plural(droppedConsumers.size(), "ephemeral consumer") + ", move "
                         + TextLayout.plural(movedConsumers, "durable consumer"));
             }
             if (!lostQuorumDuringMove.isEmpty()) {
@@ -401,12 +407,12 @@ final class PeerRemoveExplainer {
             effects.bytes += size;
             Map<String, Object> move = new LinkedHashMap<>();
             move.put("stream", name);
-            move.put("to", added.stream().map(this::name).toList());
+            move.put("to", added.stream().map(this::serverName).toList());
             move.put("bytes", size);
-            effects.moved.add(move);
-            effects.moveDescriptions.add(name + " -> " + names(added) + " (" + Humanize.bytes(size) + ")");
+            effects.moveFacts.add(move);
+            effects.moveDescriptions.add(name + " -> " + serverNames(added) + " (" + Humanize.bytes(size) + ")");
         } else if (wasOnlyReplica) {
-            effects.stuck.add(name);
+            effects.unavailableStreams.add(name);
         } else if (newAsset.stream().group().peers().size()
                 < oldAsset.stream().group().peers().size()) {
             effects.underReplicatedNames.add(name);
@@ -419,16 +425,16 @@ final class PeerRemoveExplainer {
             effects.stillAssigned.add(name);
         }
         if (wasOnlyReplica && streamBytes(context, name) != 0) {
-            effects.lost.add(name);
+            effects.streamsLosingData.add(name);
         }
     }
 
     private void addConsumerEffects(RemovalEffects effects, Asset oldAsset, Asset newAsset) {
         oldAsset.consumers().forEach((name, consumer) -> {
-            ConsumerAssignment now = newAsset.consumers().get(name);
-            if (now == null) {
-                effects.dropped.add(oldAsset.stream().name() + " > " + name);
-            } else if (!now.group().peers().equals(consumer.group().peers())) {
+            ConsumerAssignment newAssignment = newAsset.consumers().get(name);
+            if (newAssignment == null) {
+                effects.droppedConsumers.add(oldAsset.stream().name() + " > " + name);
+            } else if (!newAssignment.group().peers().equals(consumer.group().peers())) {
                 effects.movedConsumers++;
             }
         });
@@ -436,18 +442,18 @@ final class PeerRemoveExplainer {
 
     /** Returns the size in bytes of a stream on its leader, or −1 if it has no leader. */
     private static long streamBytes(ExplainContext context, String stream) {
-        StreamNode node = node(
+        StreamNode node = streamNodeOrNull(
                 context,
                 new GroupRef.Stream(stream),
                 context.leader(new GroupRef.Stream(stream)).orElse(null));
         return node == null ? -1 : node.store().bytes();
     }
 
-    private String names(List<Integer> peers) {
-        return String.join(", ", peers.stream().map(this::name).toList());
+    private String serverNames(List<Integer> peers) {
+        return String.join(", ", peers.stream().map(this::serverName).toList());
     }
 
-    private String name(int peer) {
+    private String serverName(int peer) {
         return context.cluster().servers().get(peer).name();
     }
 }

@@ -32,7 +32,7 @@ import wavetank.sim.scenario.topology.AccountSpec;
  */
 final class PlacementExplainer {
     /** A replica count that no cluster can satisfy, which makes the selector evaluate every server. */
-    private static final int ALL_SERVERS = 1_000;
+    private static final int UNSATISFIABLE_REPLICA_COUNT = 1_000;
 
     private static final String PROBE_STREAM = "EXPLAIN_PLACEMENT";
     private static final Pattern DESCRIPTION = Pattern.compile("\"description\":\"((?:[^\"\\\\]|\\\\.)*)\"");
@@ -58,7 +58,7 @@ final class PlacementExplainer {
         return explainHypothetical(parseSpec(words));
     }
 
-    private SimServer metaLeader() {
+    private SimServer requireMetaLeader() {
         return context.leader(new GroupRef.Meta())
                 .orElseThrow(() -> new InvalidQuestionException(
                         "cannot place a stream: the meta group has no leader (see: explain quorum)"));
@@ -95,13 +95,13 @@ final class PlacementExplainer {
         return new Explanation(lines, facts);
     }
 
-    private void addHeading(String left) {
-        facts.put("at_us", context.sinceStart(context.cluster().now()));
+    private void addHeading(String heading) {
+        facts.put("at_us", context.toRunTime(context.cluster().now()));
         lines.add(TextLayout.justify(
-                left,
+                heading,
                 "at "
                         + TextLayout.formatClock(
-                                context.sinceStart(context.cluster().now()))));
+                                context.toRunTime(context.cluster().now()))));
     }
 
     // ---- hypothetical stream
@@ -151,7 +151,7 @@ final class PlacementExplainer {
 
     /** Creates the stream in a fork of the simulation, so that the prediction is exact even for random tie-breaks. */
     private Explanation explainHypothetical(PlacementSpec spec) {
-        metaLeader();
+        requireMetaLeader();
         ExplainContext.Fork fork = context.fork();
         String response =
                 fork.request("$JS.API.STREAM.CREATE." + PROBE_STREAM, createRequestBody(spec), AccountSpec.APP_USER);
@@ -220,7 +220,7 @@ final class PlacementExplainer {
     // ---- server table
 
     private ServerInspector metaLeaderInspector() {
-        ServerInspector inspector = metaLeader().inspectorOrNull();
+        ServerInspector inspector = requireMetaLeader().inspectorOrNull();
         if (inspector == null) {
             throw new InvalidQuestionException(
                     "cannot place a stream: the meta group has no leader (see: explain quorum)");
@@ -252,8 +252,8 @@ final class PlacementExplainer {
     private void addTable(PlacementSpec spec, int leader, boolean isHypothetical) {
         List<ServerView> views = views(spec.storage());
         SortedMap<Integer, String> rejections = rejectionReasons(spec, views);
-        List<Integer> unused = rankCandidates(spec, views, rejections);
-        unused.removeAll(spec.peers());
+        List<Integer> eligibleButUnused = rankCandidates(spec, views, rejections);
+        eligibleButUnused.removeAll(spec.peers());
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("rank", "server", "verdict", "free", "streams", "HA assets", "reason"));
         List<Object> servers = new ArrayList<>();
@@ -266,16 +266,23 @@ final class PlacementExplainer {
             }
             addRow(rows, servers, views, peer, Integer.toString(rank++), verdict, reason);
         }
-        for (int peer : unused) {
+        for (int peer : eligibleButUnused) {
             String reason = spec.peers().isEmpty()
                     ? "eligible"
                     : TextLayout.plural(spec.peers().size(), "peer") + " already selected";
             addRow(rows, servers, views, peer, "-", "not used", reason);
         }
         for (ServerView view : views) {
-            if (!spec.peers().contains(view.peer()) && !unused.contains(view.peer())) {
-                String other = "in cluster " + view.cluster();
-                addRow(rows, servers, views, view.peer(), "-", "refused", rejections.getOrDefault(view.peer(), other));
+            if (!spec.peers().contains(view.peer()) && !eligibleButUnused.contains(view.peer())) {
+                String otherClusterReason = "in cluster " + view.cluster();
+                addRow(
+                        rows,
+                        servers,
+                        views,
+                        view.peer(),
+                        "-",
+                        "refused",
+                        rejections.getOrDefault(view.peer(), otherClusterReason));
             }
         }
         lines.addAll(TextLayout.table(rows));
@@ -287,8 +294,8 @@ final class PlacementExplainer {
     /** Returns, by server index, the first reason for which placement rejects each ineligible server. */
     private SortedMap<Integer, String> rejectionReasons(PlacementSpec spec, List<ServerView> views) {
         SortedMap<Integer, String> rejections = new TreeMap<>();
-        if (select(spec, ALL_SERVERS, views) instanceof PlacementResult.Rejected all) {
-            for (PlacementError.Rejection rejection : all.error().rejections()) {
+        if (select(spec, UNSATISFIABLE_REPLICA_COUNT, views) instanceof PlacementResult.Rejected rejected) {
+            for (PlacementError.Rejection rejection : rejected.error().rejections()) {
                 rejections.putIfAbsent(rejection.peer(), rejection.reason());
             }
         }
@@ -328,12 +335,12 @@ final class PlacementExplainer {
         String free = view == null || !isReporting ? "-" : Humanize.bytes(view.available());
         String streams = view == null ? "-" : Integer.toString(view.streams());
         String assets = view == null || !isReporting ? "-" : Integer.toString(view.haAssets());
-        String shownReason = view == null ? "not a member of the meta group" : reason;
-        rows.add(List.of(rank, name, verdict, free, streams, assets, shownReason));
+        String displayedReason = view == null ? "not a member of the meta group" : reason;
+        rows.add(List.of(rank, name, verdict, free, streams, assets, displayedReason));
         Map<String, Object> server = new LinkedHashMap<>();
         server.put("server", name);
         server.put("verdict", verdict);
-        server.put("because", shownReason);
+        server.put("because", displayedReason);
         if (view != null) {
             server.put("free_bytes", view.available());
             server.put("streams", view.streams());

@@ -40,7 +40,7 @@ final class QuorumExplainer {
 
     Explanation explain(List<GroupRef> requested) {
         facts.put("question", "quorum");
-        facts.put("at_us", context.sinceStart(context.cluster().now()));
+        facts.put("at_us", context.toRunTime(context.cluster().now()));
         List<QuorumStatus> statuses = new ArrayList<>();
         for (GroupRef group : requested.isEmpty() ? context.allGroups() : requested) {
             statuses.add(statusOf(context, group));
@@ -58,18 +58,18 @@ final class QuorumExplainer {
         return new Explanation(lines, facts);
     }
 
-    private void addSummary(List<QuorumStatus> all) {
-        List<String> lost = names(all.stream().filter(QuorumStatus::isLost).toList());
-        List<String> atRisk = names(all.stream()
+    private void addSummary(List<QuorumStatus> statuses) {
+        List<String> lost = names(statuses.stream().filter(QuorumStatus::isLost).toList());
+        List<String> atRisk = names(statuses.stream()
                 .filter(s -> !s.isLost() && s.tolerableFailures() == 0)
                 .toList());
-        int safe = all.size() - lost.size() - atRisk.size();
+        int safe = statuses.size() - lost.size() - atRisk.size();
         lines.add(TextLayout.justify(
-                "Quorum of " + TextLayout.plural(all.size(), "group") + ": " + safe + " safe, " + atRisk.size()
+                "Quorum of " + TextLayout.plural(statuses.size(), "group") + ": " + safe + " safe, " + atRisk.size()
                         + " at risk, " + lost.size() + " lost",
                 "at "
                         + TextLayout.formatClock(
-                                context.sinceStart(context.cluster().now()))));
+                                context.toRunTime(context.cluster().now()))));
         if (!atRisk.isEmpty()) {
             lines.addAll(TextLayout.wrap("  at risk (one more failure loses quorum): " + String.join(", ", atRisk), 4));
         }
@@ -89,23 +89,25 @@ final class QuorumExplainer {
     static QuorumStatus statusOf(ExplainContext context, GroupRef group) {
         List<SimServer> peers = context.peers(group);
         if (group instanceof GroupRef.Meta && peers.isEmpty()) {
-            peers = members(context, group);
+            peers = knownMembers(context, group);
         }
         return new QuorumStatus(group, peers, peers.size() / 2 + 1, largestConnectedSet(context.cluster(), peers));
     }
 
     /** Returns the union of the peer sets known to the running servers, or all servers if none is running. */
-    private static List<SimServer> members(ExplainContext context, GroupRef group) {
-        long set = 0;
+    private static List<SimServer> knownMembers(ExplainContext context, GroupRef group) {
+        long peerMask = 0;
         for (SimServer server : context.cluster().servers()) {
             RaftView view = context.view(server, group);
-            set |= view == null ? 0 : view.peers();
+            peerMask |= view == null ? 0 : view.peers();
         }
-        long known = set;
+        long knownPeerMask = peerMask;
         List<SimServer> all = context.cluster().servers();
-        return known == 0
+        return knownPeerMask == 0
                 ? all
-                : all.stream().filter(s -> (known & (1L << s.index())) != 0).toList();
+                : all.stream()
+                        .filter(s -> (knownPeerMask & (1L << s.index())) != 0)
+                        .toList();
     }
 
     private static List<SimServer> largestConnectedSet(SimCluster cluster, List<SimServer> peers) {
@@ -139,26 +141,26 @@ final class QuorumExplainer {
                 && (a == b || (unblocked && cluster.isConnected(a, b) && cluster.isConnected(b, a)));
     }
 
-    private Map<String, Object> addDetails(QuorumStatus s) {
-        String verdict = s.isLost()
-                ? "no quorum: " + s.connected().size() + " of " + s.quorum() + " required peers available"
-                : "quorum " + s.quorum() + " of " + s.peers().size() + ", "
-                        + (s.tolerableFailures() == 0
+    private Map<String, Object> addDetails(QuorumStatus status) {
+        String verdict = status.isLost()
+                ? "no quorum: " + status.connected().size() + " of " + status.quorum() + " required peers available"
+                : "quorum " + status.quorum() + " of " + status.peers().size() + ", "
+                        + (status.tolerableFailures() == 0
                                 ? "cannot tolerate another failure"
-                                : "tolerates " + TextLayout.plural(s.tolerableFailures(), "failure"));
-        lines.addAll(TextLayout.wrap(s.group().text() + ": " + verdict + describeLeader(s.group()), 2));
+                                : "tolerates " + TextLayout.plural(status.tolerableFailures(), "failure"));
+        lines.addAll(TextLayout.wrap(status.group().text() + ": " + verdict + describeLeader(status.group()), 2));
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("server", "state", "reaches"));
         List<Object> peers = new ArrayList<>();
-        for (SimServer peer : s.peers()) {
-            List<String> reached = s.peers().stream()
+        for (SimServer peer : status.peers()) {
+            List<String> reached = status.peers().stream()
                     .filter(other -> other != peer && canCommunicate(context.cluster(), peer, other))
                     .map(SimServer::name)
                     .toList();
             String since = context.elections()
-                    .map(recorder -> recorder.changedAt(peer.index()))
+                    .map(recorder -> recorder.lastStateChangeAt(peer.index()))
                     .filter(at -> at >= 0 && !isResponsive(peer))
-                    .map(at -> " since " + TextLayout.formatClock(context.sinceStart(at)))
+                    .map(at -> " since " + TextLayout.formatClock(context.toRunTime(at)))
                     .orElse("");
             rows.add(List.of(peer.name(), stateName(peer) + since, TextLayout.joinOrNone(reached)));
             Map<String, Object> fact = new LinkedHashMap<>();
@@ -168,27 +170,28 @@ final class QuorumExplainer {
             peers.add(fact);
         }
         lines.addAll(TextLayout.table(rows));
-        List<String> missing = s.peers().stream()
-                .filter(p -> !s.connected().contains(p))
+        List<String> missing = status.peers().stream()
+                .filter(p -> !status.connected().contains(p))
                 .map(SimServer::name)
                 .toList();
-        if (s.isLost()) {
-            int needed = s.quorum() - s.connected().size();
+        if (status.isLost()) {
+            int needed = status.quorum() - status.connected().size();
             lines.addAll(TextLayout.wrap(
                     "  " + (missing.size() == needed ? "all of " : needed + " of ") + String.join(", ", missing)
                             + " must become reachable to restore quorum",
                     4));
-            List<SimServer> responsive =
-                    s.peers().stream().filter(QuorumExplainer::isResponsive).toList();
-            String clientImpact = new QuorumLossImpact(context, s.group(), responsive).describe();
+            List<SimServer> responsive = status.peers().stream()
+                    .filter(QuorumExplainer::isResponsive)
+                    .toList();
+            String clientImpact = new QuorumLossImpact(context, status.group(), responsive).describe();
             lines.addAll(TextLayout.wrap("  effect on clients: " + clientImpact, 4));
         }
         Map<String, Object> fact = new LinkedHashMap<>();
-        fact.put("group", s.group().text());
-        fact.put("quorum", s.quorum());
-        fact.put("together", s.connected().stream().map(SimServer::name).toList());
-        fact.put("lost", s.isLost());
-        fact.put("spare", s.tolerableFailures());
+        fact.put("group", status.group().text());
+        fact.put("quorum", status.quorum());
+        fact.put("together", status.connected().stream().map(SimServer::name).toList());
+        fact.put("lost", status.isLost());
+        fact.put("spare", status.tolerableFailures());
         fact.put("missing", missing);
         fact.put("peers", peers);
         return fact;

@@ -39,23 +39,24 @@ final class QuorumLossImpact {
     /**
      * Describes the response to an info request.
      *
-     * @param leaderless how a replica without a leader responds
-     * @param offline the error code returned when no replica is running
+     * @param leaderlessResponse how a replica without a leader responds
+     * @param offlineErrorCode the error code returned when no replica is running
      */
-    private String describeResponse(String endpoint, String leaderless, String offline) {
+    private String describeResponse(String endpoint, String leaderlessResponse, String offlineErrorCode) {
         if (responsive.isEmpty()) {
-            return endpoint + " gets a response " + describeWithoutReplicas(offline);
+            return endpoint + " gets a response " + describeWithoutReplicas(offlineErrorCode);
         }
         String leader = names(server -> isLeader(server));
         if (!leader.isEmpty()) {
             return endpoint + " gets a response from " + leader + " as leader until it steps down, " + stepDownRange()
-                    + " after losing contact, and then " + leaderless;
+                    + " after losing contact, and then " + leaderlessResponse;
         }
         String leaderlessServers = names(this::reportsLeaderless);
         return leaderlessServers.isEmpty()
                 ? endpoint + " times out until " + names(server -> true)
-                        + " detects the loss of the leader (at most 10 s), and then gets a response " + leaderless
-                : endpoint + " gets a response from " + leaderlessServers + ", " + leaderless;
+                        + " detects the loss of the leader (at most 10 s), and then gets a response "
+                        + leaderlessResponse
+                : endpoint + " gets a response from " + leaderlessServers + ", " + leaderlessResponse;
     }
 
     private String names(Predicate<SimServer> filter) {
@@ -80,7 +81,7 @@ final class QuorumLossImpact {
                 + DurationFormat.format(timings.lostQuorum() + timings.lostQuorumCheck());
     }
 
-    private String describeWithoutReplicas(String error) {
+    private String describeWithoutReplicas(String errorCode) {
         ServerInspector meta = context.leader(new GroupRef.Meta())
                 .map(SimServer::inspectorOrNull)
                 .orElse(null);
@@ -88,7 +89,7 @@ final class QuorumLossImpact {
             return "with error 10008 from servers that have no meta leader, and times out otherwise";
         }
         boolean allOffline = context.peers(group).stream().allMatch(peer -> meta.considersOffline(peer.index()));
-        return "from the meta leader with error " + error
+        return "from the meta leader with error " + errorCode
                 + (allOffline ? "" : " once it considers all replicas offline");
     }
 }

@@ -10,7 +10,7 @@ import wavetank.sim.scenario.text.Numbers;
 
 /** Explains one event loop step, or an invariant violation, by replaying the run with a {@link CauseLog}. */
 final class StepExplainer {
-    private static final Pattern PEER = Pattern.compile("#(\\d+)");
+    private static final Pattern SERVER_PLACEHOLDER = Pattern.compile("#(\\d+)");
 
     private final ExplainContext context;
     private final List<String> lines = new ArrayList<>();
@@ -22,24 +22,24 @@ final class StepExplainer {
 
     Explanation explainStep(List<String> words) {
         String text = words.size() == 1 ? words.get(0).replace(",", "") : "";
-        long steps = context.cluster().loop().eventCount();
-        if (!text.matches("\\d{1,18}") || Long.parseLong(text) < 1 || Long.parseLong(text) > steps) {
-            throw new InvalidQuestionException("'step' requires a step number (1 to " + steps + " so far)");
+        long stepCount = context.cluster().loop().eventCount();
+        if (!text.matches("\\d{1,18}") || Long.parseLong(text) < 1 || Long.parseLong(text) > stepCount) {
+            throw new InvalidQuestionException("'step' requires a step number (1 to " + stepCount + " so far)");
         }
         long targetStep = Long.parseLong(text);
         CauseLog log = replayWithCauseLog(targetStep);
         facts.put("question", "step");
         facts.put("step", targetStep);
-        CauseLog.Cause found = log.found();
-        if (found == null) {
+        CauseLog.Cause targetEvent = log.targetEvent();
+        if (targetEvent == null) {
             lines.add("Step " + Numbers.formatGrouped(targetStep)
                     + ": not a Raft event (a scheduled task or other traffic between servers)");
         } else {
             lines.add(TextLayout.justify(
                     "Step " + Numbers.formatGrouped(targetStep),
-                    "at " + TextLayout.formatClock(context.sinceStart(found.time))));
+                    "at " + TextLayout.formatClock(context.toRunTime(targetEvent.time))));
         }
-        addChain(found);
+        addChain(targetEvent);
         return new Explanation(lines, facts);
     }
 
@@ -54,7 +54,7 @@ final class StepExplainer {
         }
         report.forEach(line -> lines.addAll(TextLayout.wrap(line, 2)));
         lines.add("Events leading to the violation:");
-        addChain(replayWithCauseLog(0).last());
+        addChain(replayWithCauseLog(0).lastEvent());
         return new Explanation(lines, facts);
     }
 
@@ -71,15 +71,16 @@ final class StepExplainer {
         List<Object> chain = new ArrayList<>();
         if (last != null) {
             for (CauseLog.Cause cause : last.chain()) {
-                String description =
-                        PEER.matcher(cause.description).replaceAll(m -> name(Integer.parseInt(m.group(1))));
-                String serverPrefix = cause.server < 0 ? "" : name(cause.server) + " ";
-                String at = TextLayout.formatClock(context.sinceStart(cause.time));
+                String description = SERVER_PLACEHOLDER
+                        .matcher(cause.description)
+                        .replaceAll(m -> serverName(Integer.parseInt(m.group(1))));
+                String serverPrefix = cause.server < 0 ? "" : serverName(cause.server) + " ";
+                String at = TextLayout.formatClock(context.toRunTime(cause.time));
                 lines.addAll(
                         TextLayout.wrap("  " + at + "  step " + cause.step + "  " + serverPrefix + description, 16));
                 Map<String, Object> fact = new LinkedHashMap<>();
                 fact.put("step", cause.step);
-                fact.put("at_us", context.sinceStart(cause.time));
+                fact.put("at_us", context.toRunTime(cause.time));
                 fact.put("text", serverPrefix + description);
                 chain.add(fact);
             }
@@ -87,7 +88,7 @@ final class StepExplainer {
         facts.put("chain", chain);
     }
 
-    private String name(int server) {
+    private String serverName(int server) {
         return context.cluster().servers().get(server).name();
     }
 }

@@ -54,16 +54,16 @@ final class TextLayout {
     /** Wraps a line at spaces and indents the continuation lines. */
     static List<String> wrap(String line, int indent) {
         List<String> lines = new ArrayList<>();
-        String rest = line;
-        while (rest.length() > Explanation.WIDTH) {
-            int space = rest.lastIndexOf(' ', Explanation.WIDTH);
+        String remainder = line;
+        while (remainder.length() > Explanation.WIDTH) {
+            int space = remainder.lastIndexOf(' ', Explanation.WIDTH);
             if (space <= indent) {
                 break;
             }
-            lines.add(rest.substring(0, space).stripTrailing());
-            rest = " ".repeat(indent) + rest.substring(space + 1).stripLeading();
+            lines.add(remainder.substring(0, space).stripTrailing());
+            remainder = " ".repeat(indent) + remainder.substring(space + 1).stripLeading();
         }
-        lines.add(rest);
+        lines.add(remainder);
         return lines;
     }
 

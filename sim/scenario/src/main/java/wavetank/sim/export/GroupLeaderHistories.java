@@ -23,7 +23,7 @@ final class GroupLeaderHistories {
 
     private static final String META = new GroupRef.Meta().text();
 
-    private final HtmlReportExporter recorded;
+    private final HtmlReportExporter recorder;
     private final ScenarioRun run;
     private final long end;
     private final SortedMap<String, StateHistory<Leader>> groups = new TreeMap<>();
@@ -33,11 +33,11 @@ final class GroupLeaderHistories {
      *
      * @param end the end of the run in µs since t0
      */
-    GroupLeaderHistories(HtmlReportExporter recorded, ScenarioRun run, long end) {
-        this.recorded = recorded;
+    GroupLeaderHistories(HtmlReportExporter recorder, ScenarioRun run, long end) {
+        this.recorder = recorder;
         this.run = run;
         this.end = end;
-        recorded.leaders().forEach((raftGroup, history) -> run.groupOf(raftGroup)
+        recorder.leaders().forEach((raftGroup, history) -> run.groupOf(raftGroup)
                 .ifPresent(group -> groups.put(group.text(), history.mapTimes(run::toRunTime))));
         for (GroupRef group : run.inspector().allGroups()) {
             List<SimServer> peers = run.inspector().peers(group);
@@ -50,7 +50,7 @@ final class GroupLeaderHistories {
     /** Derives the history of an R1 group, which has no elections: its server leads whenever it is running. */
     private StateHistory<Leader> singleReplicaHistory(String server) {
         StateHistory<Leader> history = new StateHistory<>();
-        for (StateHistory.Span<ServerState> span : recorded.servers()
+        for (StateHistory.Span<ServerState> span : recorder.servers()
                 .getOrDefault(server, new StateHistory<>())
                 .mapTimes(run::toRunTime)
                 .spansBetween(0, end)) {
@@ -70,9 +70,10 @@ final class GroupLeaderHistories {
     List<String> shownGroups() {
         List<String> names = new ArrayList<>(groups.keySet());
         names.sort(Comparator.comparingInt(name -> -changeCount(name)));
-        List<String> shown = new ArrayList<>(names.subList(0, Math.min(MAX_GROUPS, names.size())));
-        shown.sort(Comparator.comparing((String name) -> !name.equals(META)).thenComparing(Comparator.naturalOrder()));
-        return shown;
+        List<String> shownNames = new ArrayList<>(names.subList(0, Math.min(MAX_GROUPS, names.size())));
+        shownNames.sort(
+                Comparator.comparing((String name) -> !name.equals(META)).thenComparing(Comparator.naturalOrder()));
+        return shownNames;
     }
 
     /** Returns the number of groups that are not shown. */

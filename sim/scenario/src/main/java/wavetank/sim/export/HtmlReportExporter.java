@@ -54,7 +54,7 @@ public final class HtmlReportExporter extends NoOpOutput implements RunExporter,
     private final Consumer<String> sink;
     private final SortedMap<String, StateHistory<ServerState>> servers = new TreeMap<>();
     private final SortedMap<String, StateHistory<Leader>> leaders = new TreeMap<>();
-    private final SortedMap<String, LongList> acknowledged = new TreeMap<>();
+    private final SortedMap<String, LongList> pubAckTimes = new TreeMap<>();
     private final List<FaultPeriod> faults = new ArrayList<>();
     private final List<LoggedEvent> events = new ArrayList<>();
     private @Nullable ScenarioRun run;
@@ -91,8 +91,8 @@ public final class HtmlReportExporter extends NoOpOutput implements RunExporter,
     }
 
     /** Returns the times of publish acknowledgments by stream name, in cluster time. */
-    SortedMap<String, LongList> acknowledged() {
-        return acknowledged;
+    SortedMap<String, LongList> pubAckTimes() {
+        return pubAckTimes;
     }
 
     List<FaultPeriod> faults() {
@@ -139,7 +139,7 @@ public final class HtmlReportExporter extends NoOpOutput implements RunExporter,
 
     @Override
     public void onPubAckSent(long now, int server, String account, Inbox to, ApiResponse.PubAck ack) {
-        acknowledged.computeIfAbsent(ack.stream(), s -> new LongArrayList()).add(now);
+        pubAckTimes.computeIfAbsent(ack.stream(), s -> new LongArrayList()).add(now);
     }
 
     // ---- run output, in time since t0

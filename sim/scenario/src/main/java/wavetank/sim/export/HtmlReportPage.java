@@ -22,13 +22,13 @@ import wavetank.sim.scenario.text.ShellWords;
 
 /** Renders a finished run as a self-contained HTML page. */
 final class HtmlReportPage {
-    private final HtmlReportExporter recorded;
+    private final HtmlReportExporter recorder;
     private final ScenarioRun run;
     private final RunResult result;
     private final MarkupWriter html = new MarkupWriter();
 
-    HtmlReportPage(HtmlReportExporter recorded, ScenarioRun run, RunResult result) {
-        this.recorded = recorded;
+    HtmlReportPage(HtmlReportExporter recorder, ScenarioRun run, RunResult result) {
+        this.recorder = recorder;
         this.run = run;
         this.result = result;
     }
@@ -44,7 +44,7 @@ final class HtmlReportPage {
         html.open("div", "class", "chart").raw(renderChart()).close();
         writeExpectations();
         html.element("h2", "Events").open("ol");
-        recorded.events().forEach(this::writeEvent);
+        recorder.events().forEach(this::writeEvent);
         html.close().close().close();
         return "<!DOCTYPE html>\n" + html + "\n";
     }
@@ -83,28 +83,28 @@ final class HtmlReportPage {
         for (String server : servers) {
             chart.addServerTrack(
                     server,
-                    recorded.servers()
+                    recorder.servers()
                             .getOrDefault(server, new StateHistory<>())
                             .mapTimes(run::toRunTime),
-                    recorded.faults());
+                    recorder.faults());
         }
-        GroupLeaderHistories groups = new GroupLeaderHistories(recorded, run, result.virtualMicros());
+        GroupLeaderHistories groups = new GroupLeaderHistories(recorder, run, result.virtualMicros());
         chart.addHeading("Leaders");
         groups.shownGroups().forEach(name -> chart.addGroupTrack(name, groups.leaders(name)));
         if (groups.omittedCount() > 0) {
             chart.addHeading("… and " + groups.omittedCount() + " more groups with fewer leader changes");
         }
         SortedMap<String, LongList> acknowledged =
-                new TreeMap<>(Maps.transformValues(recorded.acknowledged(), this::sinceT0));
+                new TreeMap<>(Maps.transformValues(recorder.pubAckTimes(), this::toRunTimesAfterSetup));
         acknowledged.values().removeIf(LongList::isEmpty);
         if (!acknowledged.isEmpty()) {
             chart.addHeading("Acknowledged messages");
             acknowledged.forEach(chart::addRateChart);
         }
-        return chart.toSvg(recorded.faults());
+        return chart.toSvg(recorder.faults());
     }
 
-    private LongList sinceT0(LongList times) {
+    private LongList toRunTimesAfterSetup(LongList times) {
         LongList shifted = new LongArrayList();
         times.forEach((long time) -> {
             if (run.toRunTime(time) >= 0) {

@@ -53,7 +53,7 @@ public final class OpenMetricsExporter extends NoOpOutput implements RunExporter
     private final TimeSeriesSampler<Series> sampler = new TimeSeriesSampler<>(Micros.SECOND, MAX_SAMPLES);
     private final SortedMap<String, Integer> elections = new TreeMap<>();
     private final SortedMap<String, Integer> acknowledged = new TreeMap<>();
-    private int faults;
+    private int activeFaults;
     private @Nullable ScenarioRun run;
 
     /**
@@ -70,7 +70,7 @@ public final class OpenMetricsExporter extends NoOpOutput implements RunExporter
         run = scenarioRun;
         scenarioRun.addObserver(this);
         scenarioRun.onEachEvent(() -> {
-            if (sampler.isDue(scenarioRun.time())) {
+            if (sampler.beginSampleIfDue(scenarioRun.time())) {
                 sample(scenarioRun);
             }
         });
@@ -92,7 +92,7 @@ public final class OpenMetricsExporter extends NoOpOutput implements RunExporter
 
     @Override
     public void onFault(long time, String id, String kind, List<String> servers, boolean healed) {
-        faults += healed ? -1 : 1;
+        activeFaults += healed ? -1 : 1;
     }
 
     // ---- sampled values
@@ -111,7 +111,7 @@ public final class OpenMetricsExporter extends NoOpOutput implements RunExporter
         }
         scenarioRun.inspector().allGroups().forEach(group -> sample(scenarioRun, group));
         acknowledged.forEach((labels, count) -> put(MetricFamily.ACKNOWLEDGED, labels, count));
-        put(MetricFamily.FAULTS, "", faults);
+        put(MetricFamily.FAULTS, "", activeFaults);
     }
 
     private void put(MetricFamily family, String labels, long value) {
@@ -209,8 +209,8 @@ public final class OpenMetricsExporter extends NoOpOutput implements RunExporter
                 put(MetricFamily.REPLICA_LAG, labels, leader.lag(server.index()));
             }
         }
-        int elected = elections.getOrDefault(scenarioRun.inspector().raftGroup(group), 0);
-        put(MetricFamily.ELECTIONS, labels("group", group.text()), elected);
+        int electionCount = elections.getOrDefault(scenarioRun.inspector().raftGroup(group), 0);
+        put(MetricFamily.ELECTIONS, labels("group", group.text()), electionCount);
     }
 
     // ---- output
@@ -235,13 +235,13 @@ public final class OpenMetricsExporter extends NoOpOutput implements RunExporter
         assert finishedRun != null : "the exporter is not attached to a run";
         long t0 = finishedRun.cluster().now() - finishedRun.time();
         StringBuilder text = new StringBuilder();
-        MetricFamily last = null;
+        MetricFamily previousFamily = null;
         for (var entry : sampler.all().entrySet()) {
             MetricFamily family = entry.getKey().family();
-            if (family != last) {
+            if (family != previousFamily) {
                 appendFamilyHeader(text, family);
             }
-            last = family;
+            previousFamily = family;
             String labels = entry.getKey().labels();
             String series = family.metricName
                     + (family.isCounter ? "_total" : "")

@@ -34,7 +34,7 @@ public final class PerfettoExporter extends NoOpOutput implements RunExporter, C
         static final RoleState ABSENT = new RoleState(Role.CLOSED, 0);
     }
 
-    private record Vote(String group, int from, int to, long sent, long received, String label) {}
+    private record Vote(String group, int from, int to, long sentAt, long receivedAt, String label) {}
 
     private record CounterKey(int server, String group, String name) implements Comparable<CounterKey> {
         private static final Comparator<CounterKey> ORDER = Comparator.comparing(CounterKey::server)
@@ -47,7 +47,7 @@ public final class PerfettoExporter extends NoOpOutput implements RunExporter, C
         }
     }
 
-    private static final long PERIOD = 100 * Micros.MILLISECOND;
+    private static final long SAMPLE_PERIOD = 100 * Micros.MILLISECOND;
     private static final int MAX_SAMPLES = 50_000;
 
     /**
@@ -58,21 +58,21 @@ public final class PerfettoExporter extends NoOpOutput implements RunExporter, C
 
     private static final int MAX_INSTANTS = 10_000;
 
-    private final HtmlReportExporter recorded;
+    private final HtmlReportExporter recorder;
     private final Consumer<String> sink;
     private final SortedMap<String, SortedMap<Integer, StateHistory<RoleState>>> roles = new TreeMap<>();
     private final List<Vote> votes = new ArrayList<>();
-    private final TimeSeriesSampler<CounterKey> counters = new TimeSeriesSampler<>(PERIOD, MAX_SAMPLES);
+    private final TimeSeriesSampler<CounterKey> counters = new TimeSeriesSampler<>(SAMPLE_PERIOD, MAX_SAMPLES);
     private @Nullable ScenarioRun run;
 
     /**
      * Creates an exporter.
      *
-     * @param recorded an exporter attached to the same run, whose recorded history is reused
+     * @param recorder an exporter attached to the same run, whose recorded history is reused
      * @param sink receives the JSON trace when the run ends
      */
-    public PerfettoExporter(HtmlReportExporter recorded, Consumer<String> sink) {
-        this.recorded = recorded;
+    public PerfettoExporter(HtmlReportExporter recorder, Consumer<String> sink) {
+        this.recorder = recorder;
         this.sink = sink;
     }
 
@@ -119,7 +119,7 @@ public final class PerfettoExporter extends NoOpOutput implements RunExporter, C
     }
 
     private void sample(ScenarioRun scenarioRun) {
-        if (!counters.isDue(scenarioRun.time())) {
+        if (!counters.beginSampleIfDue(scenarioRun.time())) {
             return;
         }
         for (GroupRef group : scenarioRun.inspector().allGroups()) {
@@ -149,18 +149,18 @@ public final class PerfettoExporter extends NoOpOutput implements RunExporter, C
     /** Builds the trace from the recorded events. */
     private final class TraceBuilder {
         /** The process for run-level events, displayed above the servers. */
-        private static final int RUN = 1;
+        private static final int RUN_PROCESS = 1;
 
         /**
          * The run's tracks for timeline entries and for cluster events. Track numbers must differ from process numbers,
          * or viewers treat the track as the main thread.
          */
-        private static final int ENTRIES = 101;
+        private static final int SCENARIO_TRACK = 101;
 
-        private static final int CLUSTER_EVENTS = 102;
+        private static final int CLUSTER_EVENTS_TRACK = 102;
 
         /** A server's state track. The group tracks follow it. */
-        private static final int SERVER = 101;
+        private static final int SERVER_STATE_TRACK = 101;
 
         private final ScenarioRun finishedRun;
         private final long end;
@@ -175,18 +175,18 @@ public final class PerfettoExporter extends NoOpOutput implements RunExporter, C
         TraceBuilder(ScenarioRun finishedRun, RunResult result) {
             this.finishedRun = finishedRun;
             this.end = result.virtualMicros();
-            this.leaderHistories = new GroupLeaderHistories(recorded, finishedRun, end);
+            this.leaderHistories = new GroupLeaderHistories(recorder, finishedRun, end);
             this.groups = leaderHistories.shownGroups();
             roles.forEach((raftGroup, histories) ->
                     finishedRun.groupOf(raftGroup).ifPresent(group -> rolesByGroup.put(group.text(), histories)));
         }
 
         private static int process(int server) {
-            return RUN + 1 + server;
+            return RUN_PROCESS + 1 + server;
         }
 
         private int track(String group) {
-            return SERVER + 1 + groups.indexOf(group);
+            return SERVER_STATE_TRACK + 1 + groups.indexOf(group);
         }
 
         private boolean isWithinRun(long time) {
@@ -194,14 +194,17 @@ public final class PerfettoExporter extends NoOpOutput implements RunExporter, C
         }
 
         String build() {
-            json.nameProcess(RUN, finishedRun.scenario().file());
-            json.nameTrack(RUN, ENTRIES, "scenario");
-            json.nameTrack(RUN, CLUSTER_EVENTS, "cluster events");
-            recorded.events().stream()
+            json.nameProcess(RUN_PROCESS, finishedRun.scenario().file());
+            json.nameTrack(RUN_PROCESS, SCENARIO_TRACK, "scenario");
+            json.nameTrack(RUN_PROCESS, CLUSTER_EVENTS_TRACK, "cluster events");
+            recorder.events().stream()
                     .filter(event -> isWithinRun(event.at()))
                     .limit(MAX_INSTANTS)
                     .forEach(event -> json.instant(
-                            RUN, event.kind().equals("cluster") ? CLUSTER_EVENTS : ENTRIES, event.at(), event.text()));
+                            RUN_PROCESS,
+                            event.kind().equals("cluster") ? CLUSTER_EVENTS_TRACK : SCENARIO_TRACK,
+                            event.at(),
+                            event.text()));
             finishedRun.cluster().servers().forEach(this::writeServer);
             for (int i = 0; i < votes.size(); i++) {
                 writeVoteFlow(i + 1, votes.get(i));
@@ -212,16 +215,17 @@ public final class PerfettoExporter extends NoOpOutput implements RunExporter, C
         private void writeServer(SimServer server) {
             int process = process(server.index());
             json.nameProcess(process, server.name());
-            json.nameTrack(process, SERVER, "server");
-            recorded.servers()
+            json.nameTrack(process, SERVER_STATE_TRACK, "server");
+            recorder.servers()
                     .getOrDefault(server.name(), new StateHistory<>())
                     .mapTimes(finishedRun::toRunTime)
                     .spansBetween(0, end)
-                    .forEach(span -> json.slice(process, SERVER, displayName(span.state()), span, 0));
-            recorded.faults().stream()
+                    .forEach(span -> json.slice(process, SERVER_STATE_TRACK, displayName(span.state()), span, 0));
+            recorder.faults().stream()
                     .filter(fault -> fault.servers.contains(server.name()) && isWithinRun(fault.from))
                     .limit(MAX_INSTANTS)
-                    .forEach(fault -> json.instant(process, SERVER, fault.from, fault.id + " " + fault.kind));
+                    .forEach(fault ->
+                            json.instant(process, SERVER_STATE_TRACK, fault.from, fault.id + " " + fault.kind));
             groups.forEach(group -> writeGroup(server, group));
             counters.all().forEach((key, samples) -> {
                 if (key.server() == server.index() && groups.contains(key.group())) {
@@ -268,23 +272,23 @@ public final class PerfettoExporter extends NoOpOutput implements RunExporter, C
         }
 
         private void writeCounter(CounterKey key, TimeSeriesSampler.Samples samples) {
-            long last = -1;
+            long previousValue = -1;
             for (int i = 0; i < samples.times.size() && samples.times.getLong(i) <= end; i++) {
                 long value = samples.values.getLong(i);
-                if (value != last) {
+                if (value != previousValue) {
                     json.counter(process(key.server()), key.group(), key.name(), samples.times.getLong(i), value);
                 }
-                last = value;
+                previousValue = value;
             }
         }
 
         private void writeVoteFlow(int id, Vote vote) {
             String group = finishedRun.groupOf(vote.group()).map(GroupRef::text).orElse("");
-            long sent = finishedRun.toRunTime(vote.sent());
-            long received = finishedRun.toRunTime(vote.received());
-            if (groups.contains(group) && isWithinRun(sent) && isWithinRun(received)) {
-                json.flow(false, id, vote.label(), process(vote.from()), track(group), sent);
-                json.flow(true, id, vote.label(), process(vote.to()), track(group), received);
+            long sentAt = finishedRun.toRunTime(vote.sentAt());
+            long receivedAt = finishedRun.toRunTime(vote.receivedAt());
+            if (groups.contains(group) && isWithinRun(sentAt) && isWithinRun(receivedAt)) {
+                json.flow(false, id, vote.label(), process(vote.from()), track(group), sentAt);
+                json.flow(true, id, vote.label(), process(vote.to()), track(group), receivedAt);
             }
         }
     }

@@ -37,7 +37,7 @@ final class TimeSeriesSampler<K extends Comparable<K>> {
     private long period;
     private long nextSampleTime;
     private long sampleTime;
-    private int count;
+    private int sampleCount;
 
     /**
      * Creates a sampler.
@@ -54,14 +54,14 @@ final class TimeSeriesSampler<K extends Comparable<K>> {
      * Returns whether a sample is due at {@code time} (µs, not negative). If so, later {@link #put} calls use that
      * time.
      */
-    boolean isDue(long time) {
+    boolean beginSampleIfDue(long time) {
         if (time < nextSampleTime) {
             return false;
         }
-        while (count > maxSamples) {
+        while (sampleCount > maxSamples) {
             period *= 2;
             series.replaceAll((name, samples) -> samples.downsample(period));
-            count = series.values().stream()
+            sampleCount = series.values().stream()
                     .mapToInt(samples -> samples.times.size())
                     .sum();
         }
@@ -72,7 +72,7 @@ final class TimeSeriesSampler<K extends Comparable<K>> {
 
     void put(K name, long value) {
         series.computeIfAbsent(name, n -> new Samples()).add(sampleTime, value);
-        count++;
+        sampleCount++;
     }
 
     SortedMap<K, Samples> all() {

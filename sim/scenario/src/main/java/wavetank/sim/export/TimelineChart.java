@@ -142,21 +142,22 @@ final class TimelineChart {
 
     /** Adds a column chart of events per second. {@code times} are in µs since t0, ascending. */
     void addRateChart(String name, LongList times) {
-        long span = Math.max(axis.end() / MAX_COLUMNS, Math.min(Micros.SECOND, 1 + axis.end() / MIN_COLUMNS));
-        int[] counts = new int[(int) (axis.end() / span) + 1];
+        long microsPerColumn =
+                Math.max(axis.end() / MAX_COLUMNS, Math.min(Micros.SECOND, 1 + axis.end() / MIN_COLUMNS));
+        int[] counts = new int[(int) (axis.end() / microsPerColumn) + 1];
         int maxCount = 1;
         for (int i = 0; i < times.size(); i++) {
-            int column = (int) Math.min(counts.length - 1L, times.getLong(i) / span);
+            int column = (int) Math.min(counts.length - 1L, times.getLong(i) / microsPerColumn);
             maxCount = Math.max(maxCount, ++counts[column]);
         }
-        long rate = Math.round(maxCount * (double) Micros.SECOND / span);
+        long peakRate = Math.round(maxCount * (double) Micros.SECOND / microsPerColumn);
         svg.element("text", name, "x", 0, "y", y + 14);
-        svg.element("text", "up to " + Numbers.formatGrouped(rate) + "/s", "x", 0, "y", y + 28, "class", "muted");
+        svg.element("text", "up to " + Numbers.formatGrouped(peakRate) + "/s", "x", 0, "y", y + 28, "class", "muted");
         for (int column = 0; column < counts.length; column++) {
             double height = (RATE_CHART_HEIGHT - 6.0) * counts[column] / maxCount;
             if (height > 0) {
-                double x = axis.toX(column * span);
-                double width = axis.toX((column + 1) * span) - x;
+                double x = axis.toX(column * microsPerColumn);
+                double width = axis.toX((column + 1) * microsPerColumn) - x;
                 openRect(x, y + RATE_CHART_HEIGHT - 6 - height, width, height, "class", "rate")
                         .close();
             }

@@ -35,18 +35,18 @@ final class AuditArchive {
     }
 
     /**
-     * Returns the entries whose artifact type matches {@code kinds}, sorted by path.
+     * Returns the entries whose artifact type matches {@code typeFilter}, sorted by path.
      *
      * @throws CaptureException if the archive is corrupt; the caller prepends the file name to the message
      */
-    static List<Artifact> artifacts(byte[] zip, Predicate<String> kinds) {
+    static List<Artifact> artifacts(byte[] zip, Predicate<String> typeFilter) {
         Payload manifest = readEntries(zip, MANIFEST::equals).get(MANIFEST);
         if (manifest == null) {
             throw new CaptureException(
                     "ZIP file has no " + MANIFEST + ": the file is truncated or is not a 'nats audit gather' archive");
         }
         SortedMap<String, SortedMap<String, String>> tags = readTags(manifest);
-        tags.values().removeIf(artifactTags -> !kinds.test(artifactTags.getOrDefault("artifact_type", "")));
+        tags.values().removeIf(artifactTags -> !typeFilter.test(artifactTags.getOrDefault("artifact_type", "")));
         SortedMap<String, Payload> contents = readEntries(zip, tags.keySet()::contains);
         List<Artifact> artifacts = new ArrayList<>();
         tags.forEach((path, artifactTags) -> {
@@ -67,11 +67,11 @@ final class AuditArchive {
         }
     }
 
-    private static SortedMap<String, Payload> readEntries(byte[] zip, Predicate<String> wanted) {
+    private static SortedMap<String, Payload> readEntries(byte[] zip, Predicate<String> pathFilter) {
         SortedMap<String, Payload> entries = new TreeMap<>();
         try (ZipInputStream in = new ZipInputStream(new ByteArrayInputStream(zip))) {
             for (ZipEntry entry = in.getNextEntry(); entry != null; entry = in.getNextEntry()) {
-                if (wanted.test(entry.getName())) {
+                if (pathFilter.test(entry.getName())) {
                     entries.put(entry.getName(), readEntry(in, entry.getName()));
                 }
             }

@@ -34,7 +34,7 @@ public record CaptureFile(String name, Payload content) {
             byte[] bytes = content.toBytes();
             if (AuditArchive.isZip(bytes)) {
                 AuditArchive.artifacts(bytes, ARTIFACT_TYPES::contains).forEach(artifact -> add(artifact, collected));
-            } else if (!isJson(bytes)) {
+            } else if (!startsLikeJson(bytes)) {
                 throw new CaptureException("not a capture: " + EXPECTED_INPUT);
             } else {
                 List<CapturedResponse> responses = read("", content);
@@ -59,16 +59,16 @@ public record CaptureFile(String name, Payload content) {
     }
 
     /** Parses the responses in a file or archive entry. */
-    private static List<CapturedResponse> read(String path, Payload json) {
+    private static List<CapturedResponse> read(String errorPrefix, Payload json) {
         try {
             return CapturedResponseReader.read(json.toBytes());
         } catch (JsonException e) {
-            throw new CaptureException(path + e.getMessage());
+            throw new CaptureException(errorPrefix + e.getMessage());
         }
     }
 
     /** Returns whether the content starts like a JSON object or array. */
-    private static boolean isJson(byte[] bytes) {
+    private static boolean startsLikeJson(byte[] bytes) {
         for (byte b : bytes) {
             if (!Character.isWhitespace(b)) {
                 return b == '{' || b == '[';

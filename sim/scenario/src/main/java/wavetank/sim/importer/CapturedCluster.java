@@ -64,8 +64,8 @@ record CapturedCluster(
             ServerConfig config,
             ConfigOrigin origin,
             boolean isDown) {
-        Server withConfig(ServerConfig other) {
-            return new Server(name, cluster, version, tags, maxMemory, maxFile, usage, other, origin, isDown);
+        Server withConfig(ServerConfig newConfig) {
+            return new Server(name, cluster, version, tags, maxMemory, maxFile, usage, newConfig, origin, isDown);
         }
     }
 

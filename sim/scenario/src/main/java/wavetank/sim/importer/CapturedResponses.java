@@ -27,7 +27,7 @@ final class CapturedResponses {
     record ServerReport(ServerInfo server, JetStreamInfo info) {}
 
     /** A stream that was captured outside of a JSZ response. */
-    record StandaloneStream(Origin origin, StreamDetail detail) {}
+    record SeparatelyCapturedStream(Origin origin, StreamDetail detail) {}
 
     private record JszResponse(Origin origin, @Nullable ServerInfo sender, JetStreamInfo info) {}
 
@@ -35,7 +35,7 @@ final class CapturedResponses {
     private final SortedMap<String, ServerVariables> variables = new TreeMap<>();
     private final List<RouteList> routes = new ArrayList<>();
     private final List<GatewayList> gateways = new ArrayList<>();
-    private final List<StandaloneStream> streams = new ArrayList<>();
+    private final List<SeparatelyCapturedStream> streams = new ArrayList<>();
     private final SortedSet<String> unknownSettings = new TreeSet<>();
 
     void add(CapturedResponse captured, Origin origin) {
@@ -43,14 +43,14 @@ final class CapturedResponses {
             jszResponses.add(new JszResponse(origin, jsz.sender(), jsz.info()));
             unknownSettings.addAll(jsz.unknownSettings());
         } else if (captured instanceof CapturedResponse.Stream stream) {
-            streams.add(new StandaloneStream(origin, stream.detail()));
+            streams.add(new SeparatelyCapturedStream(origin, stream.detail()));
             unknownSettings.addAll(stream.unknownSettings());
-        } else if (captured instanceof CapturedResponse.Monitor other) {
-            if (other.data() instanceof ServerVariables varz) {
+        } else if (captured instanceof CapturedResponse.Monitor monitor) {
+            if (monitor.data() instanceof ServerVariables varz) {
                 variables.put(varz.serverId(), varz);
-            } else if (other.data() instanceof RouteList list) {
+            } else if (monitor.data() instanceof RouteList list) {
                 routes.add(list);
-            } else if (other.data() instanceof GatewayList list) {
+            } else if (monitor.data() instanceof GatewayList list) {
                 gateways.add(list);
             }
         }
@@ -113,7 +113,7 @@ final class CapturedResponses {
         return gateways;
     }
 
-    List<StandaloneStream> streams() {
+    List<SeparatelyCapturedStream> streams() {
         return streams;
     }
 

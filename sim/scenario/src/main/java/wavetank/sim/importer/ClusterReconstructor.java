@@ -46,13 +46,13 @@ final class ClusterReconstructor {
     private final List<ServerReport> reports;
 
     /** The latest report of each server. */
-    private final SortedMap<String, ServerReport> latest = new TreeMap<>();
+    private final SortedMap<String, ServerReport> latestReports = new TreeMap<>();
 
     ClusterReconstructor(CapturedResponses responses, ImportNotes notes) {
         this.responses = responses;
         this.notes = notes;
         this.reports = inLargestDomain(responses.serverReports());
-        reports.forEach(report -> latest.put(report.server().name(), report));
+        reports.forEach(report -> latestReports.put(report.server().name(), report));
     }
 
     /** Keeps the servers of the largest JetStream domain. Other domains have their own meta groups. */
@@ -74,7 +74,8 @@ final class ClusterReconstructor {
     }
 
     CapturedCluster reconstruct() {
-        List<CapturedCluster.Stream> streams = new StreamReconstructor(reports, latest, responses.streams()).streams();
+        List<CapturedCluster.Stream> streams =
+                new StreamReconstructor(reports, latestReports, responses.streams()).streams();
         if (reports.isEmpty() && streams.isEmpty()) {
             throw new CaptureException("no JetStream data found: " + CaptureFile.EXPECTED_INPUT);
         }
@@ -97,16 +98,16 @@ final class ClusterReconstructor {
 
     private List<Server> servers(List<CapturedCluster.Stream> streams) {
         List<Server> servers = new ArrayList<>();
-        latest.values().forEach(report -> servers.add(server(report)));
-        SortedSet<String> missing = new TreeSet<>();
-        metaPeers().forEach(peer -> missing.add(peer.name()));
-        streams.forEach(stream -> missing.addAll(stream.servers()));
-        missing.removeAll(latest.keySet());
-        for (String name : missing) {
+        latestReports.values().forEach(report -> servers.add(server(report)));
+        SortedSet<String> unreportedServers = new TreeSet<>();
+        metaPeers().forEach(peer -> unreportedServers.add(peer.name()));
+        streams.forEach(stream -> unreportedServers.addAll(stream.servers()));
+        unreportedServers.removeAll(latestReports.keySet());
+        for (String name : unreportedServers) {
             servers.add(new MissingServerEstimator(servers, streams, totalBytes(streams))
                     .estimate(name, clusterOf(name), isDown(name)));
         }
-        for (int i = 1; servers.size() < requiredServers(streams) && latest.isEmpty(); i++) {
+        for (int i = 1; servers.size() < requiredServers(streams) && latestReports.isEmpty(); i++) {
             servers.add(MissingServerEstimator.defaultServer("n" + i, placementCluster(streams), totalBytes(streams)));
         }
         servers.sort(Comparator.comparing(Server::cluster).thenComparing(Server::name, NaturalOrder.COMPARATOR));
@@ -173,11 +174,11 @@ final class ClusterReconstructor {
     /** Returns the server's cluster according to the streams placed on it, or an empty string if unknown. */
     private String clusterOf(String server) {
         return Stream.concat(
-                        latest.values().stream()
+                        latestReports.values().stream()
                                 .flatMap(report -> report.info().accountDetails().stream())
                                 .flatMap(account -> Stream.ofNullable(account.streams()))
                                 .flatMap(List::stream),
-                        responses.streams().stream().map(CapturedResponses.StandaloneStream::detail))
+                        responses.streams().stream().map(CapturedResponses.SeparatelyCapturedStream::detail))
                 .map(stream -> stream.cluster())
                 .filter(Objects::nonNull)
                 .filter(group -> group.leader().equals(server)
@@ -221,7 +222,7 @@ final class ClusterReconstructor {
     private List<CapturedCluster.Account> accounts(List<CapturedCluster.Stream> streams) {
         SortedMap<String, AccountLimits> limits = new TreeMap<>();
         streams.forEach(stream -> limits.put(stream.account(), AccountLimits.UNLIMITED));
-        latest.values().stream()
+        latestReports.values().stream()
                 .flatMap(report -> report.info().accountDetails().stream())
                 .forEach(account -> limits.put(account.name(), limits(account)));
         return limits.entrySet().stream()
@@ -240,8 +241,8 @@ final class ClusterReconstructor {
     private static AccountLimits limits(AccountDetail account) {
         JetStreamUsage usage = account.usage();
         return new AccountLimits(
-                limit(usage.reservedMemory(), usage.memory()),
-                limit(usage.reservedStorage(), usage.storage()),
+                limitFromReservation(usage.reservedMemory(), usage.memory()),
+                limitFromReservation(usage.reservedStorage(), usage.storage()),
                 -1,
                 -1,
                 -1,
@@ -254,7 +255,7 @@ final class ClusterReconstructor {
      * Returns −1 (unlimited) if the reservation is below the usage. That covers the maximum uint64, which reads as −1,
      * and tiered limits, which JSZ does not report.
      */
-    private static long limit(long reserved, long used) {
+    private static long limitFromReservation(long reserved, long used) {
         return reserved < used ? -1 : reserved;
     }
 }

@@ -9,35 +9,35 @@ import wavetank.sim.json.capture.ConfigDiff;
 /** Reduces a real consumer configuration to the settings that a scenario supports. */
 final class ConsumerConverter {
     /** The server's defaults (NATS {@code setConsumerConfigDefaults}). */
-    private static final long ACK_WAIT_NANOS = 30_000_000_000L;
+    private static final long DEFAULT_ACK_WAIT_NANOS = 30_000_000_000L;
 
-    private static final int MAX_ACK_PENDING = 1_000;
-    private static final int MAX_WAITING = 512;
+    private static final int DEFAULT_MAX_ACK_PENDING = 1_000;
+    private static final int DEFAULT_MAX_WAITING = 512;
 
     private static final List<String> IRRELEVANT_SETTINGS =
             List.of("description", "metadata", "deliver_subject", "name");
 
-    private final ConsumerConfig real;
+    private final ConsumerConfig captured;
     private final ConsumerConfig config;
 
-    ConsumerConverter(ConsumerConfig real) {
-        this.real = real;
+    ConsumerConverter(ConsumerConfig captured) {
+        this.captured = captured;
         ConsumerConfigBuilder builder = ConsumerConfig.builder()
-                .name(real.name())
-                .durableName(real.name())
-                .ackPolicy(real.ackPolicy())
-                .numReplicas(real.numReplicas())
-                .deliverSubject(real.isPull() ? "" : "deliver." + real.name())
-                .filterSubject(real.filterSubject())
-                .filterSubjects(real.filterSubjects())
+                .name(captured.name())
+                .durableName(captured.name())
+                .ackPolicy(captured.ackPolicy())
+                .numReplicas(captured.numReplicas())
+                .deliverSubject(captured.isPull() ? "" : "deliver." + captured.name())
+                .filterSubject(captured.filterSubject())
+                .filterSubjects(captured.filterSubjects())
                 .ackWaitNanos(
-                        real.ackWaitNanos() == ACK_WAIT_NANOS
-                                        || !real.backoffNanos().isEmpty()
+                        captured.ackWaitNanos() == DEFAULT_ACK_WAIT_NANOS
+                                        || !captured.backoffNanos().isEmpty()
                                 ? 0
-                                : real.ackWaitNanos())
-                .backoffNanos(real.backoffNanos())
-                .maxDeliver(real.maxDeliver())
-                .maxAckPending(real.maxAckPending() == MAX_ACK_PENDING ? 0 : real.maxAckPending());
+                                : captured.ackWaitNanos())
+                .backoffNanos(captured.backoffNanos())
+                .maxDeliver(captured.maxDeliver())
+                .maxAckPending(captured.maxAckPending() == DEFAULT_MAX_ACK_PENDING ? 0 : captured.maxAckPending());
         this.config = builder.build();
     }
 
@@ -48,11 +48,11 @@ final class ConsumerConverter {
     /** Returns the JSON names of the real consumer's settings that the scenario omits. */
     List<String> omittedSettings() {
         ConsumerConfigBuilder withDefaults = config.toBuilder()
-                .ackWaitNanos(real.ackWaitNanos())
-                .maxAckPending(real.maxAckPending())
-                .maxWaiting(real.isPull() ? MAX_WAITING : 0)
+                .ackWaitNanos(captured.ackWaitNanos())
+                .maxAckPending(captured.maxAckPending())
+                .maxWaiting(captured.isPull() ? DEFAULT_MAX_WAITING : 0)
                 .pauseUntil(ApiTime.ZERO);
-        return ConfigDiff.differingSettings(real, withDefaults.build()).stream()
+        return ConfigDiff.differingSettings(captured, withDefaults.build()).stream()
                 .filter(setting -> !IRRELEVANT_SETTINGS.contains(setting))
                 .toList();
     }

@@ -30,7 +30,7 @@ final class LatencyEstimator {
     }
 
     /** Divisor that converts a round-trip time in ns to a one-way latency in µs. */
-    private static final long ROUND_TRIP_NANOS_PER_MICRO = 2_000;
+    private static final long RTT_NANOS_TO_ONE_WAY_MICROS = 2_000;
 
     private final SortedMap<Pair, Long> roundTrips = new TreeMap<>();
 
@@ -58,7 +58,7 @@ final class LatencyEstimator {
     List<LinkLatency> latencies() {
         List<LinkLatency> latencies = new ArrayList<>();
         roundTrips.forEach((pair, nanos) -> latencies.add(new LinkLatency(
-                pair.from(), pair.to(), pair.betweenClusters(), Math.max(1, nanos / ROUND_TRIP_NANOS_PER_MICRO))));
+                pair.from(), pair.to(), pair.betweenClusters(), Math.max(1, nanos / RTT_NANOS_TO_ONE_WAY_MICROS))));
         return latencies;
     }
 }

@@ -23,14 +23,14 @@ final class MissingServerEstimator {
      */
     private static final long MAX_BYTES = 1L << 58;
 
-    private final List<Server> known;
+    private final List<Server> knownServers;
     private final List<CapturedCluster.Stream> streams;
-    private final long bytes;
+    private final long totalStreamBytes;
 
-    MissingServerEstimator(List<Server> known, List<CapturedCluster.Stream> streams, long bytes) {
-        this.known = known;
+    MissingServerEstimator(List<Server> knownServers, List<CapturedCluster.Stream> streams, long totalStreamBytes) {
+        this.knownServers = knownServers;
         this.streams = streams;
-        this.bytes = bytes;
+        this.totalStreamBytes = totalStreamBytes;
     }
 
     /**
@@ -41,12 +41,12 @@ final class MissingServerEstimator {
     Server estimate(String name, String cluster, boolean isDown) {
         String clusterName = cluster.isEmpty() ? smallestCluster() : cluster;
         boolean isGuessed = cluster.isEmpty()
-                && known.stream().map(Server::cluster).distinct().count() > 1;
-        List<Server> peers = known.stream()
+                && knownServers.stream().map(Server::cluster).distinct().count() > 1;
+        List<Server> peers = knownServers.stream()
                 .filter(server -> server.cluster().equals(clusterName))
                 .toList();
         if (peers.isEmpty() || peers.get(0).origin() == ConfigOrigin.DEFAULTS) {
-            return defaultServer(name, clusterName, bytes);
+            return defaultServer(name, clusterName, totalStreamBytes);
         }
         Server peer = peers.get(0);
         return new Server(
@@ -62,15 +62,15 @@ final class MissingServerEstimator {
                 isDown);
     }
 
-    /** Returns a server with default options and enough file storage for at least twice {@code bytes}. */
-    static Server defaultServer(String name, String cluster, long bytes) {
+    /** Returns a server with default options and enough file storage for at least twice {@code totalStreamBytes}. */
+    static Server defaultServer(String name, String cluster, long totalStreamBytes) {
         return new Server(
                 name,
                 cluster,
                 "",
                 List.of(),
                 Topology.DEFAULT_MAX_MEMORY,
-                Math.max(Topology.DEFAULT_MAX_FILE, Long.highestOneBit(Math.min(bytes, MAX_BYTES)) * 4),
+                Math.max(Topology.DEFAULT_MAX_FILE, Long.highestOneBit(Math.min(totalStreamBytes, MAX_BYTES)) * 4),
                 CapturedCluster.Usage.NONE,
                 ServerConfig.NONE,
                 ConfigOrigin.DEFAULTS,
@@ -78,8 +78,8 @@ final class MissingServerEstimator {
     }
 
     private String smallestCluster() {
-        Map<String, Long> sizes =
-                known.stream().collect(Collectors.groupingBy(Server::cluster, TreeMap::new, Collectors.counting()));
+        Map<String, Long> sizes = knownServers.stream()
+                .collect(Collectors.groupingBy(Server::cluster, TreeMap::new, Collectors.counting()));
         return sizes.entrySet().stream()
                 .min(Comparator.comparingLong(Map.Entry::getValue))
                 .map(Map.Entry::getKey)

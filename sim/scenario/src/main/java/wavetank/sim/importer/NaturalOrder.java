@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 /** Natural sort order for names that contain numbers: {@code n2} before {@code n10}. */
 final class NaturalOrder {
     private static final Pattern NUMBER = Pattern.compile("\\d+");
-    private static final int DIGITS = 20;
+    private static final int PADDED_WIDTH = 20;
 
     static final Comparator<String> COMPARATOR =
             Comparator.comparing(NaturalOrder::padNumbers).thenComparing(Comparator.naturalOrder());
@@ -15,6 +15,6 @@ final class NaturalOrder {
     private NaturalOrder() {}
 
     private static String padNumbers(String name) {
-        return NUMBER.matcher(name).replaceAll(number -> Strings.padStart(number.group(), DIGITS, '0'));
+        return NUMBER.matcher(name).replaceAll(number -> Strings.padStart(number.group(), PADDED_WIDTH, '0'));
     }
 }

@@ -61,13 +61,13 @@ final class PreloadPlanner {
                     config.name());
             return Optional.empty();
         }
-        long perSubject = config.maxMsgsPerSubject() > 0 ? config.maxMsgsPerSubject() : Long.MAX_VALUE;
-        long count = Math.min(stream.messages(), Math.min(maxPerStream, perSubject));
+        long maxPerSubject = config.maxMsgsPerSubject() > 0 ? config.maxMsgsPerSubject() : Long.MAX_VALUE;
+        long count = Math.min(stream.messages(), Math.min(maxPerStream, maxPerSubject));
         long size = meanPayloadBytes(stream, config, count);
         int maxPayload = maxPayloadBytes(config);
         if (size > maxPayload) {
             addNote(stream, config, "streams with fewer messages and bytes than captured, to keep runs short");
-        } else if (count == perSubject && count < stream.messages()) {
+        } else if (count == maxPerSubject && count < stream.messages()) {
             addNote(
                     stream,
                     config,
@@ -112,8 +112,8 @@ final class PreloadPlanner {
 
     /** Returns the subject that the scenario publishes to. */
     static String publishSubject(StreamConfig config) {
-        String first =
+        String firstSubject =
                 config.subjects().isEmpty() ? config.name() : config.subjects().get(0);
-        return first.replace(">", "new").replace("*", "new");
+        return firstSubject.replace(">", "new").replace("*", "new");
     }
 }

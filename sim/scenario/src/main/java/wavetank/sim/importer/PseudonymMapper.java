@@ -20,7 +20,7 @@ final class PseudonymMapper implements NameMapper {
 
     private static final Map<String, String> PREFIXES = prefixes();
 
-    private final Map<String, String> names = new LinkedHashMap<>();
+    private final Map<String, String> pseudonyms = new LinkedHashMap<>();
     private final SortedMap<String, Integer> counts = new TreeMap<>();
 
     private static Map<String, String> prefixes() {
@@ -39,33 +39,34 @@ final class PseudonymMapper implements NameMapper {
     /**
      * Creates a mapper.
      *
-     * @param known the result of {@link #toLines} for an earlier capture, or an empty list
+     * @param savedMapping the result of {@link #toLines} for an earlier capture, or an empty list
      */
-    PseudonymMapper(List<String> known) {
-        for (String line : known) {
+    PseudonymMapper(List<String> savedMapping) {
+        for (String line : savedMapping) {
             int space = line.indexOf(' ');
-            int equals = line.indexOf(SEPARATOR);
+            int separatorIndex = line.indexOf(SEPARATOR);
             String prefix = space < 0 ? null : PREFIXES.get(line.substring(0, space));
             if (prefix == null
-                    || equals <= space
-                    || !line.substring(space + 1, equals).matches(prefix + "\\d{1,8}")) {
+                    || separatorIndex <= space
+                    || !line.substring(space + 1, separatorIndex).matches(prefix + "\\d{1,8}")) {
                 throw new CaptureException("invalid line in the names file: '" + line
                         + "' (expected KIND NAME = REAL NAME," + " such as server n1 = nats-0)");
             }
             String kind = line.substring(0, space);
-            names.put(
-                    kind + " " + unescape(line.substring(equals + SEPARATOR.length())),
-                    line.substring(space + 1, equals));
-            counts.merge(kind, Integer.parseInt(line.substring(space + 1 + prefix.length(), equals)), Math::max);
+            pseudonyms.put(
+                    kind + " " + unescape(line.substring(separatorIndex + SEPARATOR.length())),
+                    line.substring(space + 1, separatorIndex));
+            counts.merge(
+                    kind, Integer.parseInt(line.substring(space + 1 + prefix.length(), separatorIndex)), Math::max);
         }
     }
 
     /** Returns the mapping as lines of the form {@code KIND NAME = REAL NAME}. */
     List<String> toLines() {
         List<String> lines = new ArrayList<>();
-        names.forEach((real, name) -> {
-            int space = real.indexOf(' ');
-            lines.add(real.substring(0, space + 1) + name + SEPARATOR + escape(real.substring(space + 1)));
+        pseudonyms.forEach((realName, name) -> {
+            int space = realName.indexOf(' ');
+            lines.add(realName.substring(0, space + 1) + name + SEPARATOR + escape(realName.substring(space + 1)));
         });
         return lines;
     }
@@ -87,9 +88,9 @@ final class PseudonymMapper implements NameMapper {
         return text.toString();
     }
 
-    private String pseudonym(String kind, String real) {
-        return names.computeIfAbsent(
-                kind + " " + real, key -> PREFIXES.get(kind) + counts.merge(kind, 1, Integer::sum));
+    private String pseudonym(String kind, String realName) {
+        return pseudonyms.computeIfAbsent(
+                kind + " " + realName, key -> PREFIXES.get(kind) + counts.merge(kind, 1, Integer::sum));
     }
 
     @Override

@@ -10,15 +10,15 @@ import wavetank.sim.scenario.topology.AccountSpec;
 /** Keeps real names and changes only those that are invalid or ambiguous in a scenario. */
 final class SanitizingNameMapper implements NameMapper {
     /** The global account, used by servers that have no accounts configured. */
-    private static final String GLOBAL = "$G";
+    private static final String GLOBAL_ACCOUNT = "$G";
 
     private final Map<String, String> names = new LinkedHashMap<>();
-    private final Set<String> taken = new TreeSet<>();
+    private final Set<String> usedNames = new TreeSet<>();
     private final ImportNotes notes;
 
     SanitizingNameMapper(ImportNotes notes) {
         this.notes = notes;
-        taken.add("account admin");
+        usedNames.add("account admin");
     }
 
     @Override
@@ -33,13 +33,13 @@ final class SanitizingNameMapper implements NameMapper {
 
     @Override
     public String account(String name) {
-        return uniqueName("account", "clusters", name, name.equals(GLOBAL) ? AccountSpec.APP : name);
+        return uniqueName("account", "clusters", name, name.equals(GLOBAL_ACCOUNT) ? AccountSpec.APP : name);
     }
 
     @Override
     public String stream(String account, String name) {
         boolean isMapped = names.containsKey(key("stream", account + " > " + name));
-        boolean isTaken = !isMapped && taken.contains(key("stream", sanitizeAssetName(name)));
+        boolean isTaken = !isMapped && usedNames.contains(key("stream", sanitizeAssetName(name)));
         return uniqueName(
                 "stream", "streams", account + " > " + name, sanitizeAssetName(isTaken ? name + "_" + account : name));
     }
@@ -68,22 +68,22 @@ final class SanitizingNameMapper implements NameMapper {
         return true;
     }
 
-    private String uniqueName(String kind, String section, String real, String preferred) {
-        return names.computeIfAbsent(key(kind, real), key -> {
+    private String uniqueName(String kind, String section, String realName, String preferred) {
+        return names.computeIfAbsent(key(kind, realName), key -> {
             String sanitized = kind.equals("stream") ? preferred : sanitizeWord(preferred);
             String candidate = sanitized;
             for (int i = 2;
-                    !taken.add(key(kind, kind.equals("account") ? candidate.toLowerCase(Locale.ROOT) : candidate));
+                    !usedNames.add(key(kind, kind.equals("account") ? candidate.toLowerCase(Locale.ROOT) : candidate));
                     i++) {
                 candidate = sanitized + "_" + i;
             }
-            if (!real.endsWith(candidate)) {
+            if (!realName.endsWith(candidate)) {
                 notes.add(
                         section,
                         "renamed because the original name is invalid or ambiguous in a scenario",
-                        real + " = " + candidate);
+                        realName + " = " + candidate);
                 if (kind.equals("stream")) {
-                    notes.addInline(candidate, "original name: " + real);
+                    notes.addInline(candidate, "original name: " + realName);
                 }
             }
             return candidate;

@@ -33,14 +33,14 @@ final class StorageLimitScaler {
                 .mapToLong(preload -> preload.count() * preload.sizeBytes())
                 .sum();
         long reserved = server.usage().reserved();
-        long missing = Math.max(reserved, server.usage().stored()) - Math.max(reserved, simulatedBytes);
-        if (missing < MIN_ADJUSTMENT_BYTES || missing >= server.maxFile()) {
+        long unsimulatedBytes = Math.max(reserved, server.usage().stored()) - Math.max(reserved, simulatedBytes);
+        if (unsimulatedBytes < MIN_ADJUSTMENT_BYTES || unsimulatedBytes >= server.maxFile()) {
             return server.maxFile();
         }
         notes.add(
                 "clusters",
                 "servers whose max_file was reduced by the bytes that are not simulated, to preserve their free space",
                 server.name());
-        return Math.max(ROUNDING_BYTES, (server.maxFile() - missing) / ROUNDING_BYTES * ROUNDING_BYTES);
+        return Math.max(ROUNDING_BYTES, (server.maxFile() - unsimulatedBytes) / ROUNDING_BYTES * ROUNDING_BYTES);
     }
 }

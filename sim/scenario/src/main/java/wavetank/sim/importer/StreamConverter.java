@@ -32,13 +32,14 @@ final class StreamConverter {
     private final CapturedCluster captured;
     private final ImportNotes notes;
     private final PreloadPlanner preloadPlanner;
-    private final Set<String> streams = new TreeSet<>();
+    private final Set<String> capturedStreamNames = new TreeSet<>();
 
     StreamConverter(CapturedCluster captured, ImportNotes notes) {
         this.captured = captured;
         this.notes = notes;
         this.preloadPlanner = new PreloadPlanner(captured.streams(), notes);
-        captured.streams().forEach(stream -> streams.add(stream.config().name()));
+        captured.streams()
+                .forEach(stream -> capturedStreamNames.add(stream.config().name()));
     }
 
     List<StreamSpec> streams() {
@@ -67,24 +68,24 @@ final class StreamConverter {
     }
 
     private StreamConfig config(CapturedCluster.Stream stream) {
-        StreamConfig real = stream.config();
-        StreamConfigBuilder builder = real.toBuilder()
-                .numReplicas(Math.max(1, real.numReplicas()))
-                .mirror(convertSource(real.name(), real.mirror()))
-                .sources(real.sources().stream()
-                        .map(source -> convertSource(real.name(), source))
+        StreamConfig realConfig = stream.config();
+        StreamConfigBuilder builder = realConfig.toBuilder()
+                .numReplicas(Math.max(1, realConfig.numReplicas()))
+                .mirror(convertSource(realConfig.name(), realConfig.mirror()))
+                .sources(realConfig.sources().stream()
+                        .map(source -> convertSource(realConfig.name(), source))
                         .filter(Objects::nonNull)
                         .toList())
                 .placement(placement(stream));
-        if (real.maxMsgSize() > MAX_MESSAGE_BYTES) {
-            noteOmitted(real.name(), "max_msg_size");
+        if (realConfig.maxMsgSize() > MAX_MESSAGE_BYTES) {
+            noteOmitted(realConfig.name(), "max_msg_size");
             builder.maxMsgSize(-1);
         }
-        if (real.sealed()) {
-            noteOmitted(real.name(), "sealed");
+        if (realConfig.sealed()) {
+            noteOmitted(realConfig.name(), "sealed");
             builder.sealed(false);
         }
-        builder.metadata(new TreeMap<>(real.metadata()));
+        builder.metadata(new TreeMap<>(realConfig.metadata()));
         builder.metadata().keySet().removeIf(key -> key.startsWith(SERVER_METADATA_PREFIX));
         return builder.build();
     }
@@ -124,7 +125,7 @@ final class StreamConverter {
         if (source == null) {
             return null;
         }
-        if (source.external() != null || !streams.contains(source.name())) {
+        if (source.external() != null || !capturedStreamNames.contains(source.name())) {
             notes.add(
                     SECTION,
                     "omitted mirrors and sources whose origin is external or was not captured",
@@ -189,7 +190,7 @@ final class StreamConverter {
                 Subjects.matchesAny(consumer.config().filters(), PreloadPlanner.publishSubject(stream.config()));
         return stream.config().retention() == Retention.LIMITS && matchesFilter
                 ? consumer.unprocessed()
-                        .map(real -> (long) Math.ceil((double) real * count / stream.messages()))
+                        .map(realBacklog -> (long) Math.ceil((double) realBacklog * count / stream.messages()))
                         .filter(remaining -> remaining < count)
                 : Optional.empty();
     }

@@ -21,8 +21,8 @@ import wavetank.core.api.monitor.AccountDetail;
 import wavetank.core.api.monitor.StreamDetail;
 import wavetank.core.api.stream.StreamConfig;
 import wavetank.sim.importer.CapturedCluster.PublishRate;
+import wavetank.sim.importer.CapturedResponses.SeparatelyCapturedStream;
 import wavetank.sim.importer.CapturedResponses.ServerReport;
-import wavetank.sim.importer.CapturedResponses.StandaloneStream;
 import wavetank.sim.scenario.topology.AccountSpec;
 
 /**
@@ -33,8 +33,8 @@ final class StreamReconstructor {
     private record Key(String account, String name) implements Comparable<Key> {
         @Override
         public int compareTo(Key other) {
-            int first = account.compareTo(other.account);
-            return first != 0 ? first : name.compareTo(other.name);
+            int byAccount = account.compareTo(other.account);
+            return byAccount != 0 ? byAccount : name.compareTo(other.name);
         }
     }
 
@@ -57,17 +57,19 @@ final class StreamReconstructor {
     private static final Duration MIN_LIFETIME = Duration.ofMinutes(10);
 
     /** A stream counts as inactive once it has been idle for its lifetime divided by this number. */
-    private static final int MAX_IDLE_DIVISOR = 10;
+    private static final int LIFETIME_TO_MAX_IDLE_RATIO = 10;
 
     private final SortedMap<Key, List<Replica>> latestReplicas = new TreeMap<>();
     private final SortedMap<Key, List<Replica>> allReplicas = new TreeMap<>();
 
     StreamReconstructor(
-            List<ServerReport> reports, SortedMap<String, ServerReport> latest, List<StandaloneStream> standalone) {
+            List<ServerReport> reports,
+            SortedMap<String, ServerReport> latestReports,
+            List<SeparatelyCapturedStream> separatelyCaptured) {
         reports.forEach(report -> collect(report, allReplicas));
-        latest.values().forEach(report -> collect(report, latestReplicas));
+        latestReports.values().forEach(report -> collect(report, latestReplicas));
         SortedSet<Key> reported = new TreeSet<>(latestReplicas.keySet());
-        for (StandaloneStream stream : standalone) {
+        for (SeparatelyCapturedStream stream : separatelyCaptured) {
             Key key = new Key(accountOf(stream), stream.detail().name());
             if (!reported.contains(key)) {
                 latestReplicas
@@ -78,7 +80,7 @@ final class StreamReconstructor {
     }
 
     /** Returns the stream's account. If the file names none, uses the account that has a stream of the same name. */
-    private String accountOf(StandaloneStream stream) {
+    private String accountOf(SeparatelyCapturedStream stream) {
         String account = stream.origin().account();
         return !account.isEmpty()
                 ? account
@@ -149,17 +151,17 @@ final class StreamReconstructor {
     // ---- consumers
 
     private static List<CapturedCluster.Consumer> consumers(List<Replica> replicas) {
-        SortedMap<String, CapturedCluster.Consumer> best = new TreeMap<>(NaturalOrder.COMPARATOR);
+        SortedMap<String, CapturedCluster.Consumer> consumersByName = new TreeMap<>(NaturalOrder.COMPARATOR);
         for (Replica replica : replicas) {
             List<ConsumerInfo> consumers = replica.detail().consumers();
             for (ConsumerInfo consumer : consumers == null ? List.<ConsumerInfo>of() : consumers) {
                 boolean fromLeader = isConsumerLeader(replica.server(), consumer);
-                if (!isInternal(consumer.config()) && (fromLeader || !best.containsKey(consumer.name()))) {
-                    best.put(consumer.name(), consumer(consumer, fromLeader));
+                if (!isInternal(consumer.config()) && (fromLeader || !consumersByName.containsKey(consumer.name()))) {
+                    consumersByName.put(consumer.name(), consumer(consumer, fromLeader));
                 }
             }
         }
-        return List.copyOf(best.values());
+        return List.copyOf(consumersByName.values());
     }
 
     /** Returns whether a server created the consumer for a mirror or source. Simulated servers create their own. */
@@ -193,10 +195,10 @@ final class StreamReconstructor {
                 .toList();
         if (!history.isEmpty()) {
             Replica first = history.get(0);
-            Duration between = Duration.between(first.time(), best.time());
-            if (between.compareTo(MIN_RATE_INTERVAL) >= 0) {
+            Duration interval = Duration.between(first.time(), best.time());
+            if (interval.compareTo(MIN_RATE_INTERVAL) >= 0) {
                 long published = lastSequence(best) - lastSequence(first);
-                return rateOf(published, between, true);
+                return rateOf(published, interval, true);
             }
         }
         return lifetimeRate(best);
@@ -206,11 +208,11 @@ final class StreamReconstructor {
         Instant lastMessage = replica.detail().state().lastTs();
         Duration lifetime = Duration.between(replica.detail().created(), lastMessage);
         Duration idleTime = Duration.between(lastMessage, replica.time());
-        boolean isActive = idleTime.multipliedBy(MAX_IDLE_DIVISOR).compareTo(lifetime) < 0;
+        boolean isActive = idleTime.multipliedBy(LIFETIME_TO_MAX_IDLE_RATIO).compareTo(lifetime) < 0;
         StreamConfig config = replica.detail().config();
-        long skipped = config == null ? 0 : Math.max(0, config.firstSeq() - 1);
+        long unusedSequences = config == null ? 0 : Math.max(0, config.firstSeq() - 1);
         return isActive && lifetime.compareTo(MIN_LIFETIME) >= 0
-                ? rateOf(lastSequence(replica) - skipped, lifetime, false)
+                ? rateOf(lastSequence(replica) - unusedSequences, lifetime, false)
                 : Optional.empty();
     }
 

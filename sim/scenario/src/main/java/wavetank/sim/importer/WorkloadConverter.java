@@ -28,7 +28,7 @@ final class WorkloadConverter {
 
     private static final long ACK_TIMEOUT = 5 * Micros.SECOND;
     private static final int RETRIES = 3;
-    private static final int BATCH = 100;
+    private static final int PULL_BATCH_SIZE = 100;
 
     private final List<ActiveStream> activeStreams = new ArrayList<>();
     private final ImportNotes notes;
@@ -109,7 +109,7 @@ final class WorkloadConverter {
                     .anyMatch(spec -> spec.name().equals(consumer.config().name()));
             if (isImported && consumer.active() && consumer.config().isPull()) {
                 workloads.add(new WorkloadSpec.Consume(
-                        common(active), active.spec().name(), consumer.config().name(), BATCH, 1));
+                        common(active), active.spec().name(), consumer.config().name(), PULL_BATCH_SIZE, 1));
             }
         }
     }

@@ -64,7 +64,7 @@ final class RunExplainContext implements ExplainContext.Fork {
     }
 
     @Override
-    public long sinceStart(long clusterTime) {
+    public long toRunTime(long clusterTime) {
         return context.toRunTime(clusterTime);
     }
 

@@ -12,7 +12,7 @@ import wavetank.sim.scenario.Scenario;
 import wavetank.sim.scenario.file.ScenarioReader;
 
 class ExplainerTest {
-    private static final String FIVE =
+    private static final String FIVE_SERVERS =
             """
             scenario: five servers
             servers: [{name: n1, tags: [ssd]}, n2, n3, n4, {name: n5, max_file: 1MiB}]
@@ -23,7 +23,7 @@ class ExplainerTest {
               - {name: WIDE, replicas: 5, placed on: [n1, n2, n3, n4, n5]}
             """;
 
-    private final ScenarioRun run = startRun(FIVE);
+    private final ScenarioRun run = startRun(FIVE_SERVERS);
 
     private static ScenarioRun startRun(String text) {
         Scenario scenario = ScenarioReader.read("five.yaml", text);
@@ -195,7 +195,7 @@ class ExplainerTest {
 
     @Test
     void attributesLagToConfiguredSlowNetwork() {
-        String slow = FIVE + "network: {n1 -> n3: {latency: 1ms..300ms, loss: 0.01}}\n";
+        String slow = FIVE_SERVERS + "network: {n1 -> n3: {latency: 1ms..300ms, loss: 0.01}}\n";
         assertThat(startRun(slow).explain(List.of("lag", "ORDERS", "n3")).text())
                 .contains("n1 -> n3 open, network {latency: 1ms..300ms, loss: 0.01}, reverse direction open");
     }
@@ -223,12 +223,12 @@ class ExplainerTest {
     void tracesStepBackToItsCause() {
         execute("nats pub ORDERS x --count 3", "advance 3s");
         long steps = run.cluster().loop().eventCount();
-        boolean caused = false;
+        boolean foundCause = false;
         for (long step = steps - 12; step <= steps; step++) {
             Explanation explanation = explain("step", Long.toString(step));
-            caused |= explanation.facts().get("chain") instanceof List<?> chain && chain.size() >= 2;
+            foundCause |= explanation.facts().get("chain") instanceof List<?> chain && chain.size() >= 2;
         }
-        assertThat(caused).isTrue();
+        assertThat(foundCause).isTrue();
         assertThat(explain("violation").text()).startsWith("No invariant has been violated so far.");
     }
 

@@ -30,7 +30,7 @@ import wavetank.sim.scenario.file.ScenarioReader;
  * the actual outcome.
  */
 class PlacementPredictionTest {
-    private static final String NEW = "NEW";
+    private static final String NEW_STREAM = "NEW";
 
     /** A topology with streams and an optional fault, all derived from one seed. */
     private static final class RandomTopology {
@@ -50,11 +50,11 @@ class PlacementPredictionTest {
                     String name = "n" + n + "-c" + c;
                     servers.add(name);
                     String tags = random.nextInt(3) == 0 ? ", tags: [ssd]" : "";
-                    String file = random.nextInt(4) == 0 ? ", max_file: 1MiB" : "";
+                    String maxFile = random.nextInt(4) == 0 ? ", max_file: 1MiB" : "";
                     text.append("      - {name: ")
                             .append(name)
                             .append(tags)
-                            .append(file)
+                            .append(maxFile)
                             .append("}\n");
                 }
             }
@@ -127,19 +127,19 @@ class PlacementPredictionTest {
     private static void checkPlacementPrediction(RandomTopology topology, ScenarioRun run) {
         int replicas = topology.upTo(5);
         String tag = topology.oneInThree() ? "ssd" : "";
-        boolean big = topology.oneInThree();
+        boolean hasMaxBytes = topology.oneInThree();
         List<String> question = new ArrayList<>(List.of("placement", "--replicas", Integer.toString(replicas)));
         question.addAll(tag.isEmpty() ? List.of() : List.of("--tag", tag));
-        question.addAll(big ? List.of("--max-bytes", "2MiB") : List.of());
+        question.addAll(hasMaxBytes ? List.of("--max-bytes", "2MiB") : List.of());
         Map<String, Object> predicted = run.explain(question).facts();
 
         String body =
                 "{\"name\":\"NEW\",\"subjects\":[\"NEW\"],\"storage\":\"file\",\"retention\":\"limits\",\"num_replicas\":"
-                        + replicas + (big ? ",\"max_bytes\":2097152" : "")
+                        + replicas + (hasMaxBytes ? ",\"max_bytes\":2097152" : "")
                         + (tag.isEmpty() ? "" : ",\"placement\":{\"cluster\":\"\",\"tags\":[\"ssd\"]}") + "}";
         execute(run, "api $JS.API.STREAM.CREATE.NEW " + body);
 
-        StreamAssignment created = meta(run).stream("APP", NEW);
+        StreamAssignment created = meta(run).stream("APP", NEW_STREAM);
         List<String> peers =
                 created == null ? List.of() : names(run, created.group().peers());
         assertThat(serversWithVerdict(predicted, v -> v.equals("leader") || v.equals("peer")))

@@ -21,7 +21,7 @@ import wavetank.sim.scenario.Scenario;
 import wavetank.sim.scenario.file.ScenarioReader;
 
 final class HtmlReportExporterTest {
-    private static final String KILL =
+    private static final String KILL_SCENARIO =
             """
             scenario: The leader is killed <again> & again
             servers: 3
@@ -39,7 +39,7 @@ final class HtmlReportExporterTest {
             """;
 
     private static String page(long seed) {
-        return page(ScenarioReader.read("kill.yaml", KILL), seed);
+        return page(ScenarioReader.read("kill.yaml", KILL_SCENARIO), seed);
     }
 
     private static String page(Scenario scenario, long seed) {

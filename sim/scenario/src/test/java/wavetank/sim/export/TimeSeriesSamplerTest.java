@@ -8,7 +8,7 @@ final class TimeSeriesSamplerTest {
     private static TimeSeriesSampler<String> sampled(int maxSamples, long end, String... names) {
         TimeSeriesSampler<String> sampler = new TimeSeriesSampler<>(10, maxSamples);
         for (long now = 3; now < end; now += 4) {
-            if (sampler.isDue(now)) {
+            if (sampler.beginSampleIfDue(now)) {
                 for (String name : names) {
                     sampler.put(name, now * 2);
                 }

@@ -142,12 +142,12 @@ final class ScenarioImporterTest {
      */
     @Test
     void usesMeanRateForLongLivedStream() {
-        String old = JSZ.replace(
+        String longLivedStream = JSZ.replace(
                 "\"messages\": 3, \"bytes\": 120, \"last_seq\": 3",
                 "\"messages\": 31536000, \"bytes\": 4131216000,"
                         + " \"last_seq\": 63072000, \"last_ts\": \"2025-12-31T23:59:00Z\"");
-        String large = old.replace("\"max_storage\": 2048", "\"max_storage\": 109951162777600");
-        ScenarioImporter.Result result = CaptureFixtures.importFiles(CaptureFixtures.json(large + VARZ));
+        String withLargeStore = longLivedStream.replace("\"max_storage\": 2048", "\"max_storage\": 109951162777600");
+        ScenarioImporter.Result result = CaptureFixtures.importFiles(CaptureFixtures.json(withLargeStore + VARZ));
         assertThat(read(result).workloads())
                 .singleElement()
                 .isInstanceOfSatisfying(WorkloadSpec.Publish.class, publish -> {
@@ -170,11 +170,11 @@ final class ScenarioImporterTest {
      */
     @Test
     void guessesClusterOfServerThatDidNotRespond() {
-        String others = new String(CaptureFixtures.bytes("later.ndjson"), StandardCharsets.UTF_8)
+        String withoutW1 = new String(CaptureFixtures.bytes("later.ndjson"), StandardCharsets.UTF_8)
                 .lines()
                 .filter(line -> !line.startsWith("{\"server\":{\"name\":\"w1\""))
                 .collect(Collectors.joining("\n"));
-        ScenarioImporter.Result result = CaptureFixtures.importFiles(CaptureFixtures.json(others));
+        ScenarioImporter.Result result = CaptureFixtures.importFiles(CaptureFixtures.json(withoutW1));
         assertThat(read(result).topology().clusterOf("w1").map(Topology.Cluster::name))
                 .contains("west");
         assertThat(result.notes())
@@ -184,13 +184,13 @@ final class ScenarioImporterTest {
 
     @Test
     void addsPairRulesForDistantServers() {
-        String far = new String(CaptureFixtures.bytes("later.ndjson"), StandardCharsets.UTF_8)
+        String capture = new String(CaptureFixtures.bytes("later.ndjson"), StandardCharsets.UTF_8)
                 + route("e1", "e2", "400µs")
                 + route("e1", "e3", "60ms")
                 + route("e3", "e1", "61ms")
                 + route("e2", "e3", "500µs");
         NetworkSpec network =
-                read(CaptureFixtures.importFiles(CaptureFixtures.json(far))).network();
+                read(CaptureFixtures.importFiles(CaptureFixtures.json(capture))).network();
         assertThat(network.route().latency().orElseThrow().text()).isEqualTo("lognormal(250µs, 1ms)");
         assertThat(network.between("e3", "e1", true).latency().orElseThrow().text())
                 .isEqualTo("lognormal(30ms, 120ms)");
@@ -221,8 +221,8 @@ final class ScenarioImporterTest {
     void joinsMonitoringResponsesByServerId() {
         String varz =
                 "{\"server_id\": \"N1\", \"server_name\": \"lone\", \"version\": \"2.12.4\", \"uptime\": \"1s\", \"tags\": [\"ssd\"]}";
-        for (String both : List.of(JSZ + varz, "[" + varz + "," + JSZ + "]")) {
-            ScenarioImporter.Result result = CaptureFixtures.importFiles(CaptureFixtures.json(both));
+        for (String jszAndVarz : List.of(JSZ + varz, "[" + varz + "," + JSZ + "]")) {
+            ScenarioImporter.Result result = CaptureFixtures.importFiles(CaptureFixtures.json(jszAndVarz));
             Scenario scenario = read(result);
             assertThat(scenario.topology().servers()).singleElement().satisfies(server -> assertThat(
                             server.name() + server.tags())
@@ -254,7 +254,7 @@ final class ScenarioImporterTest {
     }
 
     @Test
-    void createsClusterForStandaloneStream() {
+    void createsClusterForStreamCapturedWithoutServers() {
         String backup =
                 """
                 {"config": {"name": "ORDERS", "subjects": ["orders.>"], "num_replicas": 5, "placement": {"cluster": "east"}},
@@ -273,10 +273,10 @@ final class ScenarioImporterTest {
     /** Placement depends on free space, but simulating terabytes of messages would be too slow. */
     @Test
     void preservesFreeStorage() {
-        String full = JSZ.replace("\"max_storage\": 2048", "\"max_storage\": 4398046511104")
+        String mostlyFullServer = JSZ.replace("\"max_storage\": 2048", "\"max_storage\": 4398046511104")
                 .replace("\"ha_assets\": 0", "\"ha_assets\": 0, \"storage\": 3298534883328")
                 .replace("\"messages\": 3, \"bytes\": 120", "\"messages\": 900000000, \"bytes\": 3298534883328");
-        Scenario scenario = read(CaptureFixtures.importFiles(CaptureFixtures.json(full + VARZ)));
+        Scenario scenario = read(CaptureFixtures.importFiles(CaptureFixtures.json(mostlyFullServer + VARZ)));
         StreamSpec.Preload simulated = stream(scenario, "A").messages().orElseThrow();
         long free = scenario.topology().servers().get(0).maxFile() - simulated.count() * simulated.sizeBytes();
         assertThat(free).isCloseTo(1L << 40, Offset.offset(1L << 30));
@@ -285,11 +285,11 @@ final class ScenarioImporterTest {
     /** Stream names must be unique within a scenario. */
     @Test
     void renamesStreamsWithSameNameInTwoAccounts() {
-        String two = JSZ.replace(
+        String twoAccounts = JSZ.replace(
                 "\"account_details\": [",
                 "\"account_details\": [{\"name\": \"B\", \"stream_detail\": [{\"name\": \"A\", \"state\": {},"
                         + " \"config\": {\"name\": \"A\", \"subjects\": [\"b\"], \"num_replicas\": 1}}]},");
-        Scenario scenario = read(CaptureFixtures.importFiles(CaptureFixtures.json(two + VARZ)));
+        Scenario scenario = read(CaptureFixtures.importFiles(CaptureFixtures.json(twoAccounts + VARZ)));
         assertThat(scenario.streams()).extracting(StreamSpec::name).containsExactlyInAnyOrder("A", "A_$G");
     }
 

@@ -107,7 +107,7 @@ final class SimulationDriver implements ClientConnection.Owner {
 
     /** Advances virtual time to {@code time}. A control command from a client runs at the moment it is received. */
     void advanceTo(long time) {
-        while (time > now() && cluster.loop().runUntilHandled(time, () -> !pendingCommands.isEmpty())) {
+        while (time > now() && cluster.loop().runUntilAllowingSkips(time, () -> !pendingCommands.isEmpty())) {
             runPendingCommands();
         }
     }

@@ -71,7 +71,7 @@ public final class ConformanceCommand implements Callable<Integer> {
         for (TimingMeasurement measurement : selected) {
             TimingComparison comparison = measurement.compare(sample(measurement));
             console.out().accept(json ? formatJson(comparison) : ComparisonTable.row(comparison));
-            status = comparison.isOk() ? status : ExitCodes.FAILED;
+            status = comparison.isWithinTolerance() ? status : ExitCodes.FAILED;
         }
         return status;
     }
@@ -118,7 +118,7 @@ public final class ConformanceCommand implements Callable<Integer> {
             writeQuantiles(out, "real", comparison.real());
             out.writeNumberProperty("median_ratio", comparison.medianRatio());
             out.writeNumberProperty("p95_ratio", comparison.p95Ratio());
-            out.writeBooleanProperty("ok", comparison.isOk());
+            out.writeBooleanProperty("ok", comparison.isWithinTolerance());
             out.writeStringProperty("note", comparison.measurement().note());
         });
     }

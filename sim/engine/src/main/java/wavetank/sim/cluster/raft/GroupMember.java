@@ -167,7 +167,7 @@ public final class GroupMember extends HostedNode implements RaftMember {
     }
 
     /** Removes the oldest signal, and returns the queue to the pool if it is now empty. */
-    private long nextSignal(SignalQueue pending) {
+    private long takeSignal(SignalQueue pending) {
         long first = pending.take();
         if (pending.isEmpty()) {
             signals = null;
@@ -217,7 +217,7 @@ public final class GroupMember extends HostedNode implements RaftMember {
         while (running) {
             SignalQueue pending = signals;
             if (pending != null && (applyCursor >= pending.firstCommitIndex() || !canApply())) {
-                dispatchSignal(nextSignal(pending), effects);
+                dispatchSignal(takeSignal(pending), effects);
             } else if (canApply()) {
                 applyNext(effects);
             } else if (!recovered) {
@@ -241,8 +241,8 @@ public final class GroupMember extends HostedNode implements RaftMember {
      * {@code runAsLeader}).
      */
     long wakeAt() {
-        long timers = node().deadline();
-        return node().hasProposals() ? Math.min(timers, diskReadyAt) : timers;
+        long nodeDeadline = node().deadline();
+        return node().hasProposals() ? Math.min(nodeDeadline, diskReadyAt) : nodeDeadline;
     }
 
     /**
@@ -329,7 +329,7 @@ public final class GroupMember extends HostedNode implements RaftMember {
      * Returns the node, ready for a call: the group is unquiesced, effects are attributed to this member, and pending
      * work is processed afterwards.
      */
-    private RaftNode prepareNode() {
+    private RaftNode prepareNodeForCall() {
         runtime.markDirty(this);
         effects().setMember(this);
         return node();
@@ -345,51 +345,51 @@ public final class GroupMember extends HostedNode implements RaftMember {
 
     @Override
     public boolean propose(long term, Operation operation) {
-        return !stopped && prepareNode().propose(now(), term, operation, effects());
+        return !stopped && prepareNodeForCall().propose(now(), term, operation, effects());
     }
 
     /** See {@link RaftNode#proposeBatch}. */
     public boolean proposeBatch(long term, EntryBatch entries) {
-        return !stopped && prepareNode().proposeBatch(now(), term, entries, effects());
+        return !stopped && prepareNodeForCall().proposeBatch(now(), term, entries, effects());
     }
 
     @Override
     public void forward(Operation operation) {
         if (!stopped) {
-            prepareNode().forward(now(), operation, effects());
+            prepareNodeForCall().forward(now(), operation, effects());
         }
     }
 
     @Override
     public void sendSnapshot(StateSnapshot state) {
         if (!stopped) {
-            prepareNode().sendSnapshot(now(), state, effects());
+            prepareNodeForCall().sendSnapshot(now(), state, effects());
         }
     }
 
     @Override
     public SnapshotResult snapshot(StateSnapshot state, boolean forced) {
-        return stopped ? SnapshotResult.CLOSED : prepareNode().snapshot(now(), state, forced, effects());
+        return stopped ? SnapshotResult.CLOSED : prepareNodeForCall().snapshot(now(), state, forced, effects());
     }
 
     @Override
     public boolean stepDown(int preferred, long online) {
-        return !stopped && prepareNode().stepDown(now(), preferred, online, effects());
+        return !stopped && prepareNodeForCall().stepDown(now(), preferred, online, effects());
     }
 
     @Override
     public void campaign() {
-        prepareNode().campaign(now());
+        prepareNodeForCall().campaign(now());
     }
 
     @Override
     public void campaignImmediately() {
-        prepareNode().campaignImmediately(now());
+        prepareNodeForCall().campaignImmediately(now());
     }
 
     @Override
     public void setObserver(boolean observer) {
-        prepareNode().setObserver(now(), observer);
+        prepareNodeForCall().setObserver(now(), observer);
     }
 
     @Override
@@ -402,12 +402,12 @@ public final class GroupMember extends HostedNode implements RaftMember {
 
     /** See {@link RaftNode#proposeAddPeer}. */
     public MembershipResult proposeAddPeer(int peer) {
-        return stopped ? MembershipResult.NOT_LEADER : prepareNode().proposeAddPeer(now(), peer, effects());
+        return stopped ? MembershipResult.NOT_LEADER : prepareNodeForCall().proposeAddPeer(now(), peer, effects());
     }
 
     @Override
     public MembershipResult proposeRemovePeer(int peer, long online) {
-        RaftNode node = prepareNode();
+        RaftNode node = prepareNodeForCall();
         node.setOnline(online);
         return node.proposeRemovePeer(now(), peer, effects());
     }
@@ -415,37 +415,37 @@ public final class GroupMember extends HostedNode implements RaftMember {
     @Override
     public void updateKnownPeers(long peers) {
         if (!stopped) {
-            prepareNode().updateKnownPeers(now(), peers, effects());
+            prepareNodeForCall().updateKnownPeers(now(), peers, effects());
         }
     }
 
     @Override
     public void proposeKnownPeers(long peers) {
         if (!stopped) {
-            prepareNode().proposeKnownPeers(now(), peers, effects());
+            prepareNodeForCall().proposeKnownPeers(now(), peers, effects());
         }
     }
 
     @Override
     public void adjustBootClusterSize(int clusterSize) {
-        prepareNode().adjustBootClusterSize(clusterSize);
+        prepareNodeForCall().adjustBootClusterSize(clusterSize);
     }
 
     @Override
     public void pauseApply() {
-        prepareNode().pauseApply(now(), effects());
+        prepareNodeForCall().pauseApply(now(), effects());
     }
 
     @Override
     public void resumeApply() {
         if (!stopped) {
-            prepareNode().resumeApply(now(), effects());
+            prepareNodeForCall().resumeApply(now(), effects());
         }
     }
 
     @Override
     public boolean drainAndReplaySnapshot() {
-        return !stopped && prepareNode().drainAndReplaySnapshot(now(), effects());
+        return !stopped && prepareNodeForCall().drainAndReplaySnapshot(now(), effects());
     }
 
     @Override

@@ -33,13 +33,13 @@ public final class ImpairedLinkSender {
 
     /** Sends a message over TCP. The event's {@code time} must be its unimpaired arrival time. */
     public void send(Link link, Event event, long departure, int bytes) {
-        boolean isFirst = link.queue().isEmpty();
-        if (isFirst && link.transmissionTime(bytes) == 0) {
+        boolean queueWasEmpty = link.queue().isEmpty();
+        if (queueWasEmpty && link.transmissionTime(bytes) == 0) {
             depart(link, event, departure);
             return;
         }
         link.queue().add(new Link.QueuedMessage(event, departure, event.time - departure, bytes));
-        if (isFirst) {
+        if (queueWasEmpty) {
             transmit(link);
         }
     }
@@ -53,7 +53,7 @@ public final class ImpairedLinkSender {
         Impairment impairment = link.impairment();
         long sentAt = Math.max(loop.now(), queued.departure()) + link.transmissionTime(queued.bytes());
         loop.at(sentAt, () -> {
-            if (isNext(link, queued) && link.impairment().equals(impairment)) {
+            if (isQueueHead(link, queued) && link.impairment().equals(impairment)) {
                 link.queue().remove();
                 queued.event().time = sentAt + queued.latency();
                 depart(link, queued.event(), sentAt);
@@ -63,7 +63,7 @@ public final class ImpairedLinkSender {
     }
 
     @SuppressWarnings("ReferenceEquality") // identity is intended
-    private static boolean isNext(Link link, Link.QueuedMessage queued) {
+    private static boolean isQueueHead(Link link, Link.QueuedMessage queued) {
         return link.queue().peek() == queued;
     }
 
@@ -84,13 +84,13 @@ public final class ImpairedLinkSender {
         }
     }
 
-    private boolean isLost(Link link, long number, long attempt) {
+    private boolean isLost(Link link, long sendNumber, long attempt) {
         double loss = link.impairment().loss();
-        return loss > 0 && draw(link, number, attempt * (DRAW_LATENCY + 1) + DRAW_LOSS) < loss;
+        return loss > 0 && draw(link, sendNumber, attempt * (DRAW_LATENCY + 1) + DRAW_LOSS) < loss;
     }
 
-    private double draw(Link link, long number, long purpose) {
-        return random.unit(RandomStream.LOSS, link.number(), number, purpose);
+    private double draw(Link link, long sendNumber, long purpose) {
+        return random.unit(RandomStream.LOSS, link.number(), sendNumber, purpose);
     }
 
     /**
@@ -104,21 +104,21 @@ public final class ImpairedLinkSender {
             if (link.connection() != connection) {
                 return;
             }
-            long number = link.nextSendNumber();
-            if (isLost(link, number, attempt)) {
+            long sendNumber = link.nextSendNumber();
+            if (isLost(link, sendNumber, attempt)) {
                 scheduleRetransmission(link, at, Math.min(2 * timeout, Link.MAX_RTO), attempt + 1);
                 return;
             }
-            deliver(link, number, link.takeRetransmitQueue());
+            deliver(link, sendNumber, link.takeRetransmitQueue());
         });
     }
 
     /** Delivers a retransmitted message and all messages queued behind it. */
-    private void deliver(Link link, long number, @Nullable Deque<Event> waiting) {
+    private void deliver(Link link, long sendNumber, @Nullable Deque<Event> waiting) {
         if (waiting == null) {
             return;
         }
-        long bits = random.bits(RandomStream.LOSS, link.number(), number, DRAW_LATENCY);
+        long bits = random.bits(RandomStream.LOSS, link.number(), sendNumber, DRAW_LATENCY);
         long at = loop.now() + link.latency().sample(bits);
         for (Event event : waiting) {
             event.time = link.orderedArrival(Math.max(at, event.time));
@@ -130,13 +130,13 @@ public final class ImpairedLinkSender {
     boolean sendDatagram(InFlightMessage m, long departure) {
         Link link = m.channel.link;
         Impairment impairment = link.impairment();
-        long number = link.nextSendNumber();
-        if (isLost(link, number, 0) || !link.hasRoom(departure)) {
+        long sendNumber = link.nextSendNumber();
+        if (isLost(link, sendNumber, 0) || !link.hasRoom(departure)) {
             return false;
         }
         m.time += link.transmit(departure, m.encodedSize()) - departure;
-        if (draw(link, number, DRAW_REORDER) < impairment.reorder()) {
-            m.time += link.latency().sample(random.bits(RandomStream.LOSS, link.number(), number, DRAW_LATENCY));
+        if (draw(link, sendNumber, DRAW_REORDER) < impairment.reorder()) {
+            m.time += link.latency().sample(random.bits(RandomStream.LOSS, link.number(), sendNumber, DRAW_LATENCY));
         }
         loop.schedule(m);
         return true;
@@ -151,7 +151,7 @@ public final class ImpairedLinkSender {
             return null;
         }
         InFlightMessage copy = pool.acquire();
-        copy.duplicate(m);
+        copy.copyFrom(m);
         return copy;
     }
 }

@@ -26,7 +26,7 @@ final class InFlightMessage extends Message {
     InFlightMessage() {}
 
     /** Addresses the message to the current connection of the channel. */
-    void address(PeerChannel target) {
+    void addressTo(PeerChannel target) {
         channel = target;
         group = target.group.id;
         from = target.from;
@@ -44,7 +44,7 @@ final class InFlightMessage extends Message {
     }
 
     /** Copies the content, arrival time and channel of another message. */
-    void duplicate(InFlightMessage other) {
+    void copyFrom(InFlightMessage other) {
         copy(other);
         time = other.time;
         channel = other.channel;

@@ -24,7 +24,7 @@ public final class LinkController {
     }
 
     /** Opens or closes the connection between two servers, both ways. */
-    public void connect(int a, int b, boolean up) {
+    public void setConnected(int a, int b, boolean up) {
         unquiesceGroupsOn(a, b);
         if (!up || !links.isConnected(a, b)) {
             discardQueued(links.link(a, b));

@@ -40,7 +40,7 @@ public final class MultiRaftRuntime implements EventLoop.Handler {
     private final DiskLatencyModel disk;
     private final RandomSource random;
     private final List<SimGroup> groups = new ArrayList<>();
-    private final Object2IntOpenHashMap<String> ids = new Object2IntOpenHashMap<>();
+    private final Object2IntOpenHashMap<String> groupIdsByName = new Object2IntOpenHashMap<>();
 
     /** Pool of unused timers, linked through {@code next}. */
     private @Nullable GroupTimer pooledTimers;
@@ -70,7 +70,7 @@ public final class MultiRaftRuntime implements EventLoop.Handler {
     private boolean skipHeartbeats = true;
     private boolean orderedDelivery = true;
 
-    private long messages;
+    private long deliveredMessages;
 
     public MultiRaftRuntime(LinkMatrix links, RandomSource random, DiskLatencyModel disk) {
         this.random = random;
@@ -80,7 +80,7 @@ public final class MultiRaftRuntime implements EventLoop.Handler {
         this.quiescence = new QuiescenceManager(this, loop, links, pool);
         this.impairedSender = new ImpairedLinkSender(loop, pool, random);
         this.linkController = new LinkController(this, links, impairedSender);
-        ids.defaultReturnValue(-1);
+        groupIdsByName.defaultReturnValue(-1);
     }
 
     public EventLoop loop() {
@@ -179,14 +179,14 @@ public final class MultiRaftRuntime implements EventLoop.Handler {
 
     /** Returns the number of Raft messages delivered so far, including skipped heartbeats. */
     public long messageCount() {
-        return messages + quiescence.skippedMessageCount();
+        return deliveredMessages + quiescence.skippedMessageCount();
     }
 
     public SimGroup getOrCreateGroup(String name) {
-        int id = ids.getInt(name);
+        int id = groupIdsByName.getInt(name);
         if (id < 0) {
             id = groups.size();
-            ids.put(name, id);
+            groupIdsByName.put(name, id);
             groups.add(new SimGroup(id, name, random));
         }
         return groups.get(id);
@@ -194,7 +194,7 @@ public final class MultiRaftRuntime implements EventLoop.Handler {
 
     /** Returns the group with this name, or null if it never existed. */
     public @Nullable SimGroup findGroup(String name) {
-        int id = ids.getInt(name);
+        int id = groupIdsByName.getInt(name);
         return id < 0 ? null : groups.get(id);
     }
 
@@ -379,7 +379,7 @@ public final class MultiRaftRuntime implements EventLoop.Handler {
     }
 
     private void deliver(GroupMember member, InFlightMessage m) {
-        messages++;
+        deliveredMessages++;
         if (observed) {
             observer.onRaftMessage(now(), member.simGroup().name, m);
         }
@@ -503,11 +503,11 @@ public final class MultiRaftRuntime implements EventLoop.Handler {
     }
 
     /** Drops held or queued messages and returns them to the pool. */
-    public void discard(@Nullable Iterable<? extends Event> lost) {
-        if (lost == null) {
+    public void discard(@Nullable Iterable<? extends Event> events) {
+        if (events == null) {
             return;
         }
-        for (Event event : lost) {
+        for (Event event : events) {
             if (event instanceof InFlightMessage m) {
                 drop(m);
             }

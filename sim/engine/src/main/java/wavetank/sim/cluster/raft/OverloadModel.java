@@ -14,11 +14,11 @@ import wavetank.sim.loop.WaitStage;
  */
 public final class OverloadModel {
     /** One overload fault, compared by identity. {@code serviceTime} is in µs per message. */
-    private static final class Load {
+    private static final class OverloadFault {
         final int server;
         final long serviceTime;
 
-        Load(int server, long serviceTime) {
+        OverloadFault(int server, long serviceTime) {
             this.server = server;
             this.serviceTime = serviceTime;
         }
@@ -27,7 +27,7 @@ public final class OverloadModel {
     private final MultiRaftRuntime runtime;
 
     /** Active faults in start order. A server's most recent one applies. */
-    private final List<Load> active = new ArrayList<>();
+    private final List<OverloadFault> active = new ArrayList<>();
 
     /** Service time in µs per message, by server; 0 if the server is not overloaded. */
     private final long[] serviceTime = new long[Host.MAX_HOSTS];
@@ -41,11 +41,12 @@ public final class OverloadModel {
 
     /** Multiplies the server's time per message by {@code factor}, and returns an action that ends the overload. */
     public Runnable begin(Host server, double factor) {
-        Load load = new Load(server.index(), Math.max(1, (long) (factor * ServiceTimes.HANDLE_MESSAGE)));
-        active.add(load);
-        setServiceTime(server, load.serviceTime);
+        OverloadFault fault =
+                new OverloadFault(server.index(), Math.max(1, (long) (factor * ServiceTimes.HANDLE_MESSAGE)));
+        active.add(fault);
+        setServiceTime(server, fault.serviceTime);
         return () -> {
-            active.remove(load);
+            active.remove(fault);
             active.stream()
                     .filter(remaining -> remaining.server == server.index())
                     .reduce((first, second) -> second)

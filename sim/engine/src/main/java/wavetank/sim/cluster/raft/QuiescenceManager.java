@@ -120,10 +120,10 @@ public final class QuiescenceManager {
                 && link.latency().min() > 0;
     }
 
-    private boolean areFollowersInSync(SimGroup group, GroupMember leader, long delay) {
+    private boolean areFollowersInSync(SimGroup group, GroupMember leader, long maxHeartbeatDelay) {
         for (int slot = 0; slot < group.slotCount(); slot++) {
             GroupMember member = group.memberAt(slot);
-            if (member != null && member != leader && !isFollowerInSync(group, leader, member, delay)) {
+            if (member != null && member != leader && !isFollowerInSync(group, leader, member, maxHeartbeatDelay)) {
                 return false;
             }
         }
@@ -134,10 +134,10 @@ public final class QuiescenceManager {
      * Returns whether the follower is idle and its previous heartbeat round was an ordinary one, whose times can be
      * recomputed rather than stored.
      */
-    private boolean isFollowerInSync(SimGroup group, GroupMember leader, GroupMember member, long delay) {
+    private boolean isFollowerInSync(SimGroup group, GroupMember leader, GroupMember member, long maxHeartbeatDelay) {
         long receivedAt =
                 arrivalTime(group, leader, member, loop.now() - leader.timings().heartbeat());
-        return Quiescence.canQuiesceFollower(member.node(), leader.node(), delay)
+        return Quiescence.canQuiesceFollower(member.node(), leader.node(), maxHeartbeatDelay)
                 && Quiescence.isInSync(
                         member.node(), leader.node(), receivedAt, arrivalTime(group, member, leader, receivedAt));
     }
@@ -185,7 +185,7 @@ public final class QuiescenceManager {
 
     private void send(
             SimGroup group, GroupMember from, GroupMember to, InFlightMessage m, long departure, long arrival) {
-        m.address(group.channel(from.peer(), to.peer()));
+        m.addressTo(group.channel(from.peer(), to.peer()));
         m.time = m.channel.orderedArrival(arrival);
         group.inFlight++;
         loop.scheduleAsOf(departure, m);
@@ -242,9 +242,9 @@ public final class QuiescenceManager {
     /** Returns when the last heartbeat was sent. Its timer counts as scheduled at the previous heartbeat. */
     long lastHeartbeatSentAt(SimGroup group) {
         long heartbeatAt = loop.now() - (loop.now() - group.quiescedAt) % heartbeatInterval;
-        boolean due =
+        boolean alreadySent =
                 heartbeatAt == group.quiescedAt || loop.isPast(heartbeatAt, heartbeatAt - heartbeatInterval, group.id);
-        return due ? heartbeatAt : heartbeatAt - heartbeatInterval;
+        return alreadySent ? heartbeatAt : heartbeatAt - heartbeatInterval;
     }
 
     private Link link(GroupMember from, GroupMember to) {

@@ -23,9 +23,9 @@ final class RaftEffectHandler implements RaftEffects {
     private GroupMember member;
 
     /** Member and time of the last per-write log sync. */
-    private @Nullable GroupMember syncedFor;
+    private @Nullable GroupMember lastSyncMember;
 
-    private long syncedAt;
+    private long lastSyncAt;
 
     @SuppressWarnings("NullAway.Init") // the member is set before any effect
     RaftEffectHandler(MultiRaftRuntime runtime, EventLoop loop, MessagePool pool, DiskLatencyModel disk) {
@@ -37,8 +37,8 @@ final class RaftEffectHandler implements RaftEffects {
     }
 
     /** Attributes all following effects to this member. */
-    void setMember(GroupMember next) {
-        member = next;
+    void setMember(GroupMember newMember) {
+        member = newMember;
     }
 
     // ---- messages
@@ -158,7 +158,7 @@ final class RaftEffectHandler implements RaftEffects {
         }
         InFlightMessage m = pool.acquire();
         m.kind = kind;
-        m.address(channel);
+        m.addressTo(channel);
         return m;
     }
 
@@ -212,9 +212,9 @@ final class RaftEffectHandler implements RaftEffects {
 
     /** With {@code sync_interval: always}, a response waits for a sync. All writes of one step share that sync. */
     private void syncOncePerStep() {
-        if (syncedFor != member || syncedAt != loop.now()) {
-            syncedFor = member;
-            syncedAt = loop.now();
+        if (lastSyncMember != member || lastSyncAt != loop.now()) {
+            lastSyncMember = member;
+            lastSyncAt = loop.now();
             sync();
         }
     }

@@ -114,21 +114,21 @@ public final class SimGroup {
     }
 
     private void addSlot(int server) {
-        int old = members.length;
-        int added = slotOf(server);
-        @Nullable GroupMember[] moved = new GroupMember[old + 1];
-        @Nullable RaftStorage[] movedStorages = new RaftStorage[old + 1];
-        for (int slot = 0; slot < old; slot++) {
-            int newSlot = slot + (slot < added ? 0 : 1);
+        int oldSlotCount = members.length;
+        int addedSlot = slotOf(server);
+        @Nullable GroupMember[] newMembers = new GroupMember[oldSlotCount + 1];
+        @Nullable RaftStorage[] newStorages = new RaftStorage[oldSlotCount + 1];
+        for (int slot = 0; slot < oldSlotCount; slot++) {
+            int newSlot = slot + (slot < addedSlot ? 0 : 1);
             GroupMember member = members[slot];
-            moved[newSlot] = member;
-            movedStorages[newSlot] = storages[slot];
+            newMembers[newSlot] = member;
+            newStorages[newSlot] = storages[slot];
             if (member != null) {
                 member.setSlot(newSlot);
             }
         }
-        members = moved;
-        storages = movedStorages;
+        members = newMembers;
+        storages = newStorages;
         slotMask |= 1L << server;
     }
 
@@ -159,11 +159,11 @@ public final class SimGroup {
 
     /** Returns the bit set of servers with a running member. */
     long runningServers() {
-        long set = 0;
+        long servers = 0;
         for (GroupMember member : members) {
-            set |= member == null ? 0 : 1L << member.peer();
+            servers |= member == null ? 0 : 1L << member.peer();
         }
-        return set;
+        return servers;
     }
 
     // ---- channels
@@ -175,20 +175,22 @@ public final class SimGroup {
 
     /** Creates the missing channels. */
     private void createChannels(LinkMatrix links) {
-        PeerChannel[] all = new PeerChannel[slotCount() * (slotCount() - 1)];
-        int created = 0;
-        int reused = 0;
+        PeerChannel[] newChannels = new PeerChannel[slotCount() * (slotCount() - 1)];
+        int newIndex = 0;
+        int oldIndex = 0;
         for (long senders = slotMask; senders != 0; senders &= senders - 1) {
             int from = Long.numberOfTrailingZeros(senders);
             for (long receivers = slotMask & ~(1L << from); receivers != 0; receivers &= receivers - 1) {
                 int to = Long.numberOfTrailingZeros(receivers);
-                boolean exists = reused < channels.length && channels[reused].from == from && channels[reused].to == to;
-                all[created++] = exists ? channels[reused++] : new PeerChannel(this, from, to, links.link(from, to));
+                boolean exists =
+                        oldIndex < channels.length && channels[oldIndex].from == from && channels[oldIndex].to == to;
+                newChannels[newIndex++] =
+                        exists ? channels[oldIndex++] : new PeerChannel(this, from, to, links.link(from, to));
             }
         }
-        channels = all;
-        for (int i = 1; i < all.length; i++) {
-            all[i - 1].next = all[i - 1].from == all[i].from ? all[i] : null;
+        channels = newChannels;
+        for (int i = 1; i < newChannels.length; i++) {
+            newChannels[i - 1].next = newChannels[i - 1].from == newChannels[i].from ? newChannels[i] : null;
         }
     }
 

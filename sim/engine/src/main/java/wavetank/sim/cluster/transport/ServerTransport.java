@@ -153,7 +153,7 @@ public final class ServerTransport {
 
     /** Sends a system account message from one server to another. */
     public void sendSystem(int from, int to, SystemMessage message) {
-        if (isRequest(message) && isDropped(ServiceMessageFilter.Kind.META_REQUEST, from, to)) {
+        if (isQueryOrAssignmentFailure(message) && isDropped(ServiceMessageFilter.Kind.META_REQUEST, from, to)) {
             return;
         }
         int bytes = message instanceof SystemMessage.Catchup catchup
@@ -162,7 +162,7 @@ public final class ServerTransport {
         sendToServer(from, to, processingTime(message), bytes, server -> server.onSystemMessage(from, message));
     }
 
-    private static boolean isRequest(SystemMessage message) {
+    private static boolean isQueryOrAssignmentFailure(SystemMessage message) {
         return message instanceof SystemMessage.StatszPing
                 || message instanceof SystemMessage.InfoQuery
                 || message instanceof SystemMessage.AssignmentFailed;
@@ -184,9 +184,9 @@ public final class ServerTransport {
      * Sends a message.
      *
      * @param processingTime processing time at both ends, in µs
-     * @param minLatency whether to use the link's minimum latency instead of a random one
+     * @param useMinLatency whether to use the link's minimum latency instead of a random one
      */
-    private void send(int from, int to, long processingTime, int bytes, boolean minLatency, Runnable delivery) {
+    private void send(int from, int to, long processingTime, int bytes, boolean useMinLatency, Runnable delivery) {
         if (isCrashing(from)) {
             return;
         }
@@ -200,7 +200,7 @@ public final class ServerTransport {
             return;
         }
         long bits = runtime.random().bits(RandomStream.LATENCY, Host.NO_GROUP, link.number(), now);
-        long delay = minLatency ? link.latency().min() : link.latency().sample(bits);
+        long delay = useMinLatency ? link.latency().min() : link.latency().sample(bits);
         long at = Math.max(now + delay, lastArrival[link.number()]) + processingTime;
         lastArrival[link.number()] = at;
         int connection = link.connection();

@@ -93,14 +93,18 @@ final class ImpairedLinkSenderTest {
     @Test
     void datagramsAreDroppedWhenQueueIsFull() {
         link.impair(new Impairment(0, 0, 0, 100, 2));
-        assertThat(List.of(isSentAt(0), isSentAt(0), isSentAt(0), isSentAt(10 * SECOND)))
+        assertThat(List.of(
+                        trySendDatagramAt(0),
+                        trySendDatagramAt(0),
+                        trySendDatagramAt(0),
+                        trySendDatagramAt(10 * SECOND)))
                 .containsExactly(true, true, false, true);
     }
 
-    private boolean isSentAt(long time) {
+    private boolean trySendDatagramAt(long time) {
         InFlightMessage message = new MessagePool().acquire();
         message.kind = Message.VOTE_REQUEST;
-        message.address(new PeerChannel(new SimGroup(0, "G", new RandomSource(1)), 0, 1, link));
+        message.addressTo(new PeerChannel(new SimGroup(0, "G", new RandomSource(1)), 0, 1, link));
         return sender.sendDatagram(message, time);
     }
 

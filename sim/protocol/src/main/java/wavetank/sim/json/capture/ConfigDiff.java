@@ -24,13 +24,13 @@ public final class ConfigDiff {
 
     /** Returns the JSON names of the stream settings that {@link StreamConfig} does not model. */
     static List<String> unknownStreamSettings(JsonObject config) {
-        StreamConfig known = ApiJson.read(config, StreamConfig.class);
-        return missingSettings(config, toJson(out -> ApiJson.writeFields(out, known)));
+        StreamConfig parsed = ApiJson.read(config, StreamConfig.class);
+        return missingSettings(config, toJson(out -> ApiJson.writeFields(out, parsed)));
     }
 
     static List<String> unknownConsumerSettings(JsonObject config) {
-        ConsumerConfig known = ApiJson.read(config, ConsumerConfig.class);
-        return missingSettings(config, toJson(out -> ApiJson.writeFields(out, known)));
+        ConsumerConfig parsed = ApiJson.read(config, ConsumerConfig.class);
+        return missingSettings(config, toJson(out -> ApiJson.writeFields(out, parsed)));
     }
 
     private static JsonObject toJson(Consumer<GoJsonWriter> body) {
@@ -45,9 +45,9 @@ public final class ConfigDiff {
                 .toList();
     }
 
-    private static List<String> missingSettings(JsonObject config, JsonObject known) {
+    private static List<String> missingSettings(JsonObject config, JsonObject roundTripped) {
         return config.fields().entrySet().stream()
-                .filter(field -> isSet(field.getValue()) && !known.has(field.getKey()))
+                .filter(field -> isSet(field.getValue()) && !roundTripped.has(field.getKey()))
                 .map(Map.Entry::getKey)
                 .toList();
     }

@@ -148,7 +148,8 @@ public final class SimConnection implements CliConnection {
             long until = quiet ? Math.min(deadline, collector.lastAt + quietMicros) : deadline;
             int before = collector.replies.size();
             boolean progressed = cluster.loop()
-                    .runUntilHandled(until, () -> collector.replies.size() > before || isDone(collector, expected));
+                    .runUntilAllowingSkips(
+                            until, () -> collector.replies.size() > before || isDone(collector, expected));
             if (quiet && !progressed) {
                 return;
             }
@@ -192,7 +193,7 @@ public final class SimConnection implements CliConnection {
 
     @Override
     public void await(BooleanSupplier done, long micros) {
-        cluster.loop().runUntilHandled(cluster.now() + micros, done);
+        cluster.loop().runUntilAllowingSkips(cluster.now() + micros, done);
     }
 
     @Override

@@ -76,7 +76,7 @@ public final class RunContext {
      * stay quiesced while waiting.
      */
     public boolean awaitChange(BooleanSupplier done, long timeoutMicros) {
-        return cluster.loop().runUntilHandled(cluster.now() + timeoutMicros, done);
+        return cluster.loop().runUntilAllowingSkips(cluster.now() + timeoutMicros, done);
     }
 
     /** Returns a uniform value in [0, bound) from the scenario's random stream. */
