@@ -33,14 +33,15 @@ public final class Link {
 
     private Latency latency;
 
-    /** Time from which messages pass: {@link #openAt}, or NEVER while the link is cut. */
+    /** Time until which messages are held: {@link #openAt}, or {@link Micros#NEVER} while the link is cut. */
     private long blockedUntil;
 
+    /** Time at which the link reopens after its last cut was healed. */
     private long openAt;
     private int cuts;
     private long cutSince;
 
-    /** Time since which the cut drops messages; {@link Micros#NEVER} if it only delays them. */
+    /** Time at which the current cut began to drop messages; {@link Micros#NEVER} if it only delays them. */
     private long lostAt;
 
     /** Whether the connection is closed but its in-flight messages are still delivered. */

@@ -39,7 +39,7 @@ import wavetank.sim.scenario.StreamSpec;
 /**
  * Sets up the cluster of a scenario, up to the time t0 at which the timeline starts. It starts all servers, creates
  * streams and consumers through the API, moves leaders to the requested servers, and waits until all replicas are
- * current.
+ * current (up to date with their leader).
  */
 final class ClusterSetup {
     /** Time limit for each setup step. */
@@ -251,8 +251,8 @@ final class ClusterSetup {
     }
 
     /**
-     * Advances a new consumer past all but the last {@code unprocessed} of its pending messages. Assumes that they
-     * share one subject.
+     * Advances a new consumer past all but the last {@code unprocessed} of its pending messages. Assumes that the
+     * pending messages have consecutive stream sequences.
      */
     private void skipProcessed(StreamSpec stream, ConsumerInfo consumer, long unprocessed) {
         long processed = consumer.numPending() - unprocessed;

@@ -20,7 +20,7 @@ import wavetank.sim.scenario.GroupRef;
 
 /** Exposes a run to the {@code explain} commands. */
 final class RunExplainContext implements ExplainContext.Fork {
-    /** Replays the run and provides its violation report. */
+    /** Copies or replays the run, and provides its violation report. */
     interface Replayer {
         ExplainContext.Fork copy();
 

@@ -98,7 +98,7 @@ public final class ScenarioRun {
     private final boolean checksEnabled;
     private Optional<ViolationReport> violationReport = Optional.empty();
 
-    /** The totals before the progress check, whose probes must not affect the result. */
+    /** The totals recorded before the final {@link ProgressCheck}, whose probe requests must not affect the result. */
     private Optional<RunTotals> totalsBeforeProgressCheck = Optional.empty();
 
     private Optional<ElectionRecorder> electionRecorder = Optional.empty();
@@ -285,7 +285,8 @@ public final class ScenarioRun {
     }
 
     /**
-     * Runs the whole scenario: setup, timeline, {@code show} commands, settling and expectations.
+     * Runs the whole scenario: setup, timeline, {@code show} commands, settling (see {@link ConvergenceCheck}) and
+     * expectations.
      *
      * @param until time in µs since t0 at which to stop; settling, once started, always completes
      * @throws ScenarioException if setup fails or the scenario contains an unsupported action
@@ -470,7 +471,7 @@ public final class ScenarioRun {
         return new Explainer(explainContext()).explain(words);
     }
 
-    /** Skips {@code explain} entries in a copy of the run, where their output would be discarded. */
+    /** Returns the explanation, or empty in a copy of the run, whose output is discarded. */
     private Optional<Explanation> explainUnlessCopy(List<String> words) {
         return isCopy ? Optional.empty() : Optional.of(explain(words));
     }
@@ -562,7 +563,7 @@ public final class ScenarioRun {
         });
     }
 
-    /** Continues after {@link #runTo} with the rest of the timeline, up to the end of {@code run for}. */
+    /** Continues after {@link #runTo} with the rest of the timeline, up to the scenario's {@code run for} time. */
     public void runRemaining() {
         runCatchingViolation(() -> {
             timeline.execute(remainingEntries, Micros.NEVER);
@@ -571,8 +572,8 @@ public final class ScenarioRun {
     }
 
     /**
-     * Executes the timeline up to the end of {@code run for}, without settling or final expectations. Call after
-     * {@link #setUp}.
+     * Executes the timeline up to the scenario's {@code run for} time, without settling or final expectations. Call
+     * after {@link #setUp}.
      */
     public void runToEnd() {
         requireSupported(scenario);
@@ -584,8 +585,8 @@ public final class ScenarioRun {
     }
 
     /**
-     * Returns the end of the run in µs since t0: the value of {@code run for}, or by default 30 s after the last entry.
-     * Never earlier than now.
+     * Returns the end of the run in µs since t0, never earlier than now: the value of {@code run for} if set; otherwise
+     * 30 s from now, or now if the scenario has neither a timeline nor workloads. Call after the last timeline entry.
      */
     private long endOfRun() {
         if (scenario.runForMicros().isPresent()) {

@@ -159,7 +159,7 @@ final class TimelineExecutor {
         end = Micros.NEVER;
     }
 
-    /** Unwinds a replay that has reached its last action. */
+    /** Thrown to stop a replay after its last action. */
     private static final class StoppedException extends RuntimeException {
         StoppedException() {
             super(null, null, false, false);

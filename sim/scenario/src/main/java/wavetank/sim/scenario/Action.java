@@ -127,8 +127,8 @@ public sealed interface Action {
     }
 
     /**
-     * Stalls the servers' links one server at a time within {@code overMicros}, then releases them over the same
-     * period.
+     * Stalls each server's links at a random time within {@code overMicros}, then releases them at a random time within
+     * a second period of the same length.
      */
     record Swizzle(ServerSelector target, long overMicros) implements Fault, ServerAction {
         @Override
@@ -199,7 +199,7 @@ public sealed interface Action {
         }
     }
 
-    /** Powers off the servers one after another, spread over {@code withinMicros}. */
+    /** Powers off each server at a random time within {@code withinMicros}, or all at once if that is 0. */
     record PowerOff(ServerSelector target, long withinMicros, UnsyncedWrites unsynced, Optional<CrashTrigger> during)
             implements Fault, ServerAction {
         @Override
@@ -464,7 +464,7 @@ public sealed interface Action {
 
     // Operator and client actions
 
-    /** Asks a group's leader to step down, without waiting for the result. */
+    /** Requests that a group's leader step down, without waiting for the result. */
     record StepDown(GroupRef group) implements Fault {
         @Override
         public String kind() {
@@ -553,7 +553,7 @@ public sealed interface Action {
         }
     }
 
-    /** Applies to the named workload, or to all workloads if {@code name} is empty. */
+    /** Starts the named workload, or all workloads if {@code name} is empty. */
     record StartWorkload(Optional<String> name) implements Operation {
         @Override
         public String kind() {
@@ -566,7 +566,7 @@ public sealed interface Action {
         }
     }
 
-    /** Applies to the named workload, or to all workloads if {@code name} is empty. */
+    /** Stops the named workload, or all workloads if {@code name} is empty. */
     record StopWorkload(Optional<String> name) implements Operation {
         @Override
         public String kind() {

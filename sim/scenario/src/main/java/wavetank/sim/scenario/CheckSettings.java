@@ -8,8 +8,9 @@ import wavetank.sim.check.Invariant;
  * Settings of the invariant checker.
  *
  * @param skip invariants that are not checked
- * @param every the expensive invariants are checked once per this many events
- * @param minAcked acknowledged publishes required for a conclusive run; if empty, 1 when there is a publish workload
+ * @param every number of events between two checks of the expensive invariants
+ * @param minAcked acknowledged publishes required for a conclusive run; if empty, 1 when there is a publish
+ *     workload
  */
 public record CheckSettings(List<Invariant> skip, int every, OptionalLong minAcked) {
     public static final CheckSettings DEFAULT = new CheckSettings(List.of(), 1, OptionalLong.empty());

@@ -81,7 +81,7 @@ public sealed interface Expectation {
     /** A new leader is elected within this time after the fault that removed the previous one. */
     record NewLeaderWithin(GroupRef group, long withinMicros) implements Expectation {}
 
-    /** All current replicas have identical contents at the end of the run. */
+    /** The replicas on all running servers have identical contents. */
     record ReplicasEqual(String stream) implements Expectation {}
 
     /** Constrains a duration statistic. The comparison is in µs. */

@@ -89,7 +89,10 @@ public record NemesisSpec(
         }
     }
 
-    /** The latest time for a fault, in µs after t0 or before the end of {@code run for}. */
+    /**
+     * The time from which no more faults are injected: {@code micros} µs after t0 or, with {@code beforeEnd}, that long
+     * before the end of the run.
+     */
     public record Until(boolean beforeEnd, long micros) {
         /** Returns the time in µs after t0 for a run that ends at {@code end}. */
         public long resolve(long end) {

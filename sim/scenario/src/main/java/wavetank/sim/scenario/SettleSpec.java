@@ -3,7 +3,7 @@ package wavetank.sim.scenario;
 import java.util.Optional;
 
 /**
- * Settings of the settle phase, which follows {@code run for}.
+ * Settings of the settle phase at the end of a run, in which faults are reverted and the cluster must converge.
  *
  * @param enabled whether faults are reverted and liveness is checked
  * @param core if present, only these servers are healed and checked

@@ -13,7 +13,7 @@ import wavetank.sim.scenario.Scenario;
 import wavetank.sim.scenario.ScenarioException;
 import wavetank.sim.scenario.file.ScenarioReader;
 
-/** Tests scenarios whose steps fail, either unintentionally or as expected. */
+/** Tests scenarios whose timeline entries fail, either unintentionally or as expected. */
 final class FailingStepsTest {
     private static final String HEAD =
             """

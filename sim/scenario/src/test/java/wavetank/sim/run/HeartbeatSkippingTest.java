@@ -25,7 +25,7 @@ import wavetank.sim.scenario.file.ScenarioReader;
 
 /** Checks that skipping the heartbeats of quiesced groups changes nothing in the output, including the step count. */
 final class HeartbeatSkippingTest {
-    /** Every n-th scenario is compared. */
+    /** One in this many scenarios is compared. */
     private static final int SAMPLE_INTERVAL = 4;
 
     private static final int MIN_SCENARIOS = 10;
@@ -89,7 +89,7 @@ final class HeartbeatSkippingTest {
         compare(ScenarioReader.read(file.toString(), Files.readString(file)), 1);
     }
 
-    /** Returns a sample of the shorter bundled scenarios and of the supported example scenarios. */
+    /** Returns a sample of the supported JetStream, Raft, benchmark and example scenarios. */
     static Stream<Path> scenarios() throws IOException {
         List<Path> all = new ArrayList<>();
         for (Path directory : List.of(

@@ -32,7 +32,7 @@ final class OtherAccountsTest {
         assertThat(outcome.clusterEvents()).anyMatch(event -> event.startsWith("INVOICES: "));
     }
 
-    /** Without the override, placement would pick any of the stream's three servers. */
+    /** If setup did not override placement, the consumer could be placed on any of the stream's three servers. */
     @Test
     void singleReplicaConsumerIsPlacedOnRequestedLeader() {
         for (String server : new String[] {"n1", "n2", "n3"}) {

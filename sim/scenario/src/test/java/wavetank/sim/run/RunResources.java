@@ -15,7 +15,7 @@ public final class RunResources {
 
     private RunResources() {}
 
-    /** Reads a resource relative to this package. */
+    /** Reads a test resource, relative to {@code run/} unless its name starts with a slash. */
     public static String resource(String name) {
         return GoldenFiles.read(name.startsWith("/") ? name.substring(1) : "run/" + name);
     }

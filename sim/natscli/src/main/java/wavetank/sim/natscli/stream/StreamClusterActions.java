@@ -16,8 +16,8 @@ import wavetank.sim.natscli.common.AssetSelector;
 import wavetank.sim.natscli.common.LeaderPoller;
 
 /**
- * Implementations of {@code stream cluster step-down} and {@code stream cluster peer-remove}. Only v0.4.0 rejects a
- * step-down of an unreplicated stream; older versions wait until they time out.
+ * Implementations of {@code stream cluster step-down} and {@code stream cluster peer-remove}. Only natscli v0.4.0
+ * rejects a step-down of an unreplicated stream; older versions wait until they time out.
  */
 public final class StreamClusterActions {
     private static final int MAX_POLLS = 10;

@@ -48,9 +48,9 @@ public final class StreamCommands {
     private StreamCommands() {}
 
     /**
-     * Defines {@code nats stream}.
+     * Defines {@code nats stream}. The caller supplies two subcommands because their package depends on this one.
      *
-     * @param backup the {@code backup} subcommand, whose package depends on this one
+     * @param backup the {@code backup} subcommand
      * @param restore the {@code restore} subcommand
      */
     public static CliCommand<CliAction> command(

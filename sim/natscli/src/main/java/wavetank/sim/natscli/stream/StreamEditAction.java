@@ -82,7 +82,10 @@ final class StreamEditAction {
                 .build();
     }
 
-    /** Returns the configuration with the explicitly set flags applied (natscli {@code copyAndEditStream}). */
+    /**
+     * Returns the edited configuration: the result of the {@code --interactive} editor, the content of
+     * {@code --config}, or else {@code old} with the flags applied (natscli {@code copyAndEditStream}).
+     */
     static StreamConfig applyFlags(CliSession session, StreamConfig old, StreamSizeFlags limits)
             throws CommandException {
         ParsedArgs args = session.args();

@@ -4,8 +4,8 @@ import wavetank.core.api.stream.StreamInfo;
 import wavetank.sim.natscli.format.ReportContext;
 
 /**
- * Output of {@code stream info} and {@code stream state}, also printed after a stream is created, edited, purged or
- * stepped down.
+ * Output of {@code stream info} and {@code stream state}, also printed after a stream is created, edited or purged, and
+ * after its leader steps down.
  */
 public final class StreamInfoReport {
     private StreamInfoReport() {}

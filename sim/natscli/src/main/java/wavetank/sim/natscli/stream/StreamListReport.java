@@ -78,7 +78,8 @@ public final class StreamListReport {
     }
 
     /**
-     * Renders the list of the ASCII styles: a heading and the tab-indented names, each part followed by a blank line.
+     * Renders the stream list as the ASCII styles print it: a heading and the tab-indented names, each part followed by
+     * a blank line.
      */
     public static String renderAsciiList(List<String> names, String subject) {
         StringBuilder out =

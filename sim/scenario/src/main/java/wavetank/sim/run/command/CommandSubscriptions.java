@@ -19,8 +19,8 @@ import wavetank.sim.natscli.client.CliConnection.Message;
 import wavetank.sim.wire.HeaderBlock;
 
 /**
- * The subscriptions of one {@code nats} CLI command. They can outlive the command, and then move to another server when
- * the connection is lost.
+ * The subscriptions of one {@code nats} CLI command. They can outlive the command; such background subscriptions move
+ * to another server if the connection is lost.
  */
 final class CommandSubscriptions implements ProtocolClient.Receiver {
     /** Delay in µs between reconnection attempts (the first backoff step of natscli). */

@@ -67,8 +67,8 @@ public final class SimConnection implements CliConnection {
     private static final long PING_TIMEOUT = 5 * Micros.SECOND;
 
     /**
-     * A pull subject for a consumer that cannot exist. The client's own server responds at once with "no responders",
-     * which gives the round-trip time.
+     * A pull subject for a consumer that cannot exist. The server that the client is connected to responds at once with
+     * "no responders", so {@link #ping} can measure the round-trip time.
      */
     private static final String NO_RESPONDERS_SUBJECT = "$JS.API.CONSUMER.MSG.NEXT.-.-";
 

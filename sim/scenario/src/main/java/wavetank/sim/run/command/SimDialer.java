@@ -46,7 +46,8 @@ public final class SimDialer implements Dialer {
         }
         SimConnection connection =
                 new SimConnection(cluster, connect(server, account, target), () -> find(target.servers())
-                        .or(() -> firstReachable(cluster)) // clients discover all servers
+                        // clients learn of all servers, so they can reconnect to any of them
+                        .or(() -> firstReachable(cluster))
                         .map(other -> connect(other, account, target)));
         lastConnection = connection;
         return connection;
@@ -62,8 +63,9 @@ public final class SimDialer implements Dialer {
     }
 
     /**
-     * Closes the command's connection unless it stays subscribed in the background. Returns true in that case; call
-     * {@link #close} to close it later.
+     * Closes the command's connection unless it stays subscribed in the background.
+     *
+     * @return true if the connection stays open; call {@link #close} to close it later
      */
     public boolean finishCommand() {
         SimConnection connection = lastConnection;

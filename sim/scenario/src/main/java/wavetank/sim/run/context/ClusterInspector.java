@@ -126,7 +126,7 @@ public final class ClusterInspector {
                 .orElse("");
     }
 
-    /** Returns the assignments known to the running server that has applied most of the meta log. */
+    /** Returns the assignments known to the running server with the highest applied meta log index. */
     public Optional<MetaState> assignments() {
         return Optional.ofNullable(mostUpToDateServer()).map(ServerInspector::assignments);
     }
@@ -171,7 +171,7 @@ public final class ClusterInspector {
 
     /**
      * Returns the servers that a group is assigned to. For the meta group, returns the membership known to its leader
-     * or, without a leader, to the server that has applied most of the log.
+     * or, without a leader, to the server with the highest applied index.
      */
     public List<SimServer> peers(GroupRef group) {
         if (group instanceof GroupRef.Meta) {
@@ -221,7 +221,10 @@ public final class ClusterInspector {
 
     // ---- group state
 
-    /** Returns whether the group has a leader that considers every assigned peer current and not catching up. */
+    /**
+     * Returns whether the group has a leader that considers every assigned peer current (up to date and recently in
+     * contact) and not catching up.
+     */
     public boolean isCurrent(GroupRef group) {
         ServerInspector inspector = leaderInspector(group);
         if (inspector == null) {

@@ -72,8 +72,8 @@ public final class RunContext {
     }
 
     /**
-     * Like {@link #await}, for a condition that neither elapsed time nor a heartbeat can make true. Quiesced groups
-     * stay quiesced while waiting.
+     * Like {@link #await}, but only for a condition that neither elapsed time nor a heartbeat can make true. This lets
+     * idle Raft groups stay quiesced (their heartbeats are skipped) during the wait.
      */
     public boolean awaitChange(BooleanSupplier done, long timeoutMicros) {
         return cluster.loop().runUntilAllowingSkips(cluster.now() + timeoutMicros, done);

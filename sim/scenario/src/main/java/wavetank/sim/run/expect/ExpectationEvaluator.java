@@ -245,7 +245,7 @@ public final class ExpectationEvaluator {
 
     /**
      * Returns the duration of an election in µs, or -1 if it is unknown. If the old leader was cut off, the duration is
-     * measured from the fault that hit it; otherwise from the time it stopped or stepped down.
+     * measured from the fault that affected it; otherwise from the time it stopped or stepped down.
      */
     private long electionMicros(ClusterEventLogger.Election election) {
         if (election.deposed() < 0) {

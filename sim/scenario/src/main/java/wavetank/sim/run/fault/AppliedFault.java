@@ -27,12 +27,12 @@ public final class AppliedFault {
 
     Optional<Runnable> undo = Optional.empty();
 
-    /** Virtual time in µs. */
+    /** Virtual time (µs) at which the fault was undone. */
     private OptionalLong undoneAt = OptionalLong.empty();
 
     /**
-     * Servers that this fault stopped or paused and that have not been started, resumed or halted by another fault
-     * since.
+     * Servers that this fault stopped or paused. A server is removed when it is started or resumed, or when another
+     * fault halts it.
      */
     final List<SimServer> halted = new ArrayList<>();
 
@@ -62,7 +62,10 @@ public final class AppliedFault {
         return appliedAt;
     }
 
-    /** Returns the virtual time (µs) by which injection is complete, which is later only for a staggered power-off. */
+    /**
+     * Returns the virtual time (µs) by which injection is complete. It differs from {@link #appliedAt()} only for a
+     * staggered power-off.
+     */
     public long completedAt() {
         return completedAt;
     }

@@ -11,8 +11,8 @@ import wavetank.sim.scenario.Action;
 /** Injects wall-clock faults: skew, jump, drift and strobe. The offsets of overlapping faults add up. */
 final class ClockFaultInjector {
     /**
-     * A real kernel slews its clock by at most 500 ppm. Up to this limit, the effect of drift on timers is below 0.1%
-     * and is not simulated.
+     * Largest supported drift; a real kernel slews its clock by at most 500 ppm. Up to this limit, drift changes timers
+     * by at most 0.1%, an effect that is not simulated.
      */
     private static final double MAX_DRIFT_PPM = 1_000;
 

@@ -22,7 +22,7 @@ public final class DiskFaultBudget {
     private Budget budget;
 
     /**
-     * Maps the index of each damaged server to its start count at the time of the damage, or to
+     * Maps the index of each damaged server to its incarnation (number of starts) at the time of the damage, or to
      * {@link Integer#MAX_VALUE} if it never recovers.
      */
     private final SortedMap<Integer, Integer> damagedAtIncarnation = new TreeMap<>();

@@ -451,7 +451,8 @@ public final class FaultInjector {
     }
 
     /**
-     * Prepares the cluster for settling: undoes all reversible faults, resumes paused servers and starts stopped ones.
+     * Prepares the cluster for the convergence check at the end of a run: undoes all reversible faults, resumes paused
+     * servers and starts stopped ones.
      *
      * @param excluded servers that keep their state and their faults
      * @param leaveDown stopped servers that are not started

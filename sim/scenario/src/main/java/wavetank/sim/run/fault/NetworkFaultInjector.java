@@ -174,11 +174,16 @@ final class NetworkFaultInjector {
         return () -> servers.forEach(server -> directions.forEach(toServer -> links.healClients(server, toServer)));
     }
 
+    /** Delays all messages on the links, without dropping any, until the returned action runs. */
     private Runnable clog(List<DirectedLink> pairs) {
         pairs.forEach(p -> links.clog(p.from(), p.to()));
         return healAction(pairs);
     }
 
+    /**
+     * Clogs each server's links at a random time within one window, and unclogs them at a random time within the next
+     * (swizzle-clogging, as in FoundationDB). Returns the action that undoes it.
+     */
     private Runnable swizzle(List<SimServer> servers, long windowMicros) {
         List<Runnable> undoActions = new ArrayList<>();
         boolean[] ended = {false};

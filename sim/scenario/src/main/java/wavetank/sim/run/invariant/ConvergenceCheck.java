@@ -20,7 +20,8 @@ import wavetank.sim.scenario.SettleSpec;
  */
 public final class ConvergenceCheck {
     /**
-     * Time limit for electing a leader: enough to detect a stale connection, reconnect, and fail ten election rounds.
+     * Time limit in µs for electing a leader: enough to detect a stale connection, reconnect, and go through ten failed
+     * election rounds.
      */
     private static final long LEADER_TIMEOUT = 182 * SECOND;
 

@@ -77,8 +77,9 @@ public final class ProgressCheck {
         abstract void start();
 
         /**
-         * Retries, as a client would. The first message can have gone to a client that had just disconnected in another
-         * cluster, or been held by a leader that then stepped down. It would be redelivered only after its ack wait.
+         * Retries, as a client would. The first message may have been delivered to a client in another cluster that had
+         * just disconnected, or may have been held by a leader that then stepped down. In both cases it would be
+         * redelivered only after the ack wait.
          */
         abstract void retry();
     }
@@ -157,6 +158,7 @@ public final class ProgressCheck {
 
     // ---- selecting streams and consumers
 
+    /** Returns the stream's leader replica, or null if there is none or its server is out of storage. */
     private @Nullable StreamNode leader(StreamAssignment stream) {
         for (SimServer server : context.cluster().servers()) {
             ServerInspector inspector = server.inspectorOrNull();

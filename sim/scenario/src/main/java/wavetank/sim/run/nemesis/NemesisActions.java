@@ -40,14 +40,14 @@ final class NemesisActions {
 
     private static final long MAX_LATENCY = 1_000 * MILLISECOND;
 
-    /** Bytes per second. */
+    /** Highest bandwidth limit, in bytes per second. */
     private static final long MAX_BANDWIDTH = 10_000_000;
 
     private static final double MAX_LOSS = 0.5;
     private static final long MAX_CLOCK_OFFSET = 5 * MINUTE;
     private static final long STROBE_PERIOD = 100 * MILLISECOND;
 
-    /** The size of a page. */
+    /** Size of a stale chunk: one memory page. */
     private static final int CHUNK_BYTES = 4096;
 
     private static final FileKind[] ALL_FILES = FileKind.values();
@@ -148,7 +148,7 @@ final class NemesisActions {
                 : new Action.PowerOff(victims, 0, pickRandom(UnsyncedWrites.values(), random), during);
     }
 
-    // A server notices file corruption only when it starts, so these faults are paired with a kill.
+    // A server notices file corruption only when it starts, so the factories pair each corruption with a kill.
 
     private static Action flipBits(ServerSelector victims, IntUnaryOperator random) {
         return new Action.FlipBits(

@@ -102,8 +102,8 @@ public final class NemesisDriver {
     }
 
     /**
-     * Picks healthy servers for a randomly chosen target size, without exceeding the limit on servers that are faulty
-     * at the same time.
+     * Picks healthy servers for a randomly chosen scope (one, a minority or a majority), without exceeding the limit on
+     * servers that are faulty at the same time.
      */
     private List<SimServer> pickVictims(IntUnaryOperator random) {
         List<SimServer> healthy = new ArrayList<>();

@@ -40,7 +40,7 @@ public final class ClusterEventLogger implements ClusterObserver {
      */
     public record Election(
             GroupRef group, String leader, long at, long leaderlessMicros, int deposed, long lastQuorumContact) {
-        /** Returns the latest virtual time (µs) at which the previous leader can have been lost. */
+        /** Returns an upper bound for the virtual time (µs) at which the group lost its previous leader. */
         public long lostAt() {
             long leaderlessSince = at - Math.max(0, leaderlessMicros);
             return lastQuorumContact == Micros.NEVER
@@ -55,6 +55,7 @@ public final class ClusterEventLogger implements ClusterObserver {
         long leaderlessSince = -1;
         int deposed = NO_SERVER;
         long quorumContactAt = Micros.NEVER;
+        /** Virtual time (µs) at which each peer that is still catching up was added, by server index. */
         final SortedMap<Integer, Long> joining = new TreeMap<>();
         List<Integer> peers = List.of();
     }
@@ -70,9 +71,10 @@ public final class ClusterEventLogger implements ClusterObserver {
     private final LongList catchUpTimes = new LongArrayList();
     private long metaIndex = -1;
 
-    /** Whether the applied meta index can have changed since it was last read. */
+    /** Whether the applied meta index may have changed since it was last read. */
     private boolean metaMayHaveChanged = true;
 
+    /** Number of added peers, in all groups, that have not caught up yet. */
     private int joining;
 
     public ClusterEventLogger(RunContext context, RunOutput output) {

@@ -59,7 +59,7 @@ public record RunResult(
             return !met && requiredPercent.isEmpty();
         }
 
-        /** Returns whether there was nothing to measure or count. */
+        /** Returns whether there was nothing to measure, or the observed value is 0. */
         public boolean hasNoData() {
             return actual.startsWith(NO_DATA_PREFIX) || actual.equals("0");
         }

@@ -17,7 +17,8 @@ import wavetank.sim.run.context.RunContext;
 import wavetank.sim.scenario.WorkloadSpec;
 
 /**
- * A workload operation that alternately gets the last message of a stream and a random one of the last thousand.
+ * A workload operation that alternates between getting the last message of a stream and getting a random one of its
+ * last 1,000 messages.
  *
  * <p>Like a client library, each client first requests the stream's configuration. With {@code allow_direct} any
  * replica responds; otherwise the leader does.

@@ -52,7 +52,7 @@ public final class PublishWorkload implements WorkloadDriver {
             }
         }
 
-        /** Returns the part of the schedule, in µs, that was consumed before the workload was last stopped. */
+        /** Returns how far into the publishing schedule, in µs, the workload was when it was last stopped. */
         long elapsedScheduleMicros() {
             return spec.rate().dueMicros(counter * publishers.size());
         }

@@ -11,6 +11,6 @@ interface WorkloadDriver {
 
     void stop();
 
-    /** Returns whether the workload was started, has been stopped, and has no requests in flight. */
+    /** Returns whether the workload was started, has been stopped, and has no publishes in flight. */
     boolean isDone();
 }

@@ -63,10 +63,12 @@ public final class WorkloadManager {
         }
     }
 
+    /** Starts the named workload, or all workloads if {@code name} is empty. */
     public void start(Optional<String> name) {
         drivers.stream().filter(driver -> matches(driver.spec(), name)).forEach(WorkloadDriver::start);
     }
 
+    /** Stops the named workload, or all workloads if {@code name} is empty. */
     public void stop(Optional<String> name) {
         drivers.stream().filter(driver -> matches(driver.spec(), name)).forEach(WorkloadDriver::stop);
     }

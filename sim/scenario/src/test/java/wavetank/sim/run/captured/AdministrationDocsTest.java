@@ -35,13 +35,15 @@ final class AdministrationDocsTest {
     private static final String SUPERCLUSTER_STEP_DOWN = "6-meta-step-down-supercluster";
 
     /**
-     * Alternative output that some seeds produce.
+     * Maps a sample to the alternative output that some seeds produce.
      *
-     * <p>Sample 9: the new replica catches up at once, because its Raft node already exists when the leader's add-peer
-     * entry arrives. A real server is still creating the node then, and learns of the leader one heartbeat later.
+     * <p>{@code 9-stream-info}: the new replica catches up at once, because its Raft node already exists when the
+     * leader's add-peer entry arrives. A real server is still creating the node then, and learns of the leader one
+     * heartbeat later.
      *
-     * <p>Sample 6: the votes cross the gateways faster than the old leader's last entries. The new leader gets its
-     * first responses from the other clusters only with the next heartbeat, and the CLI's polls fail until then.
+     * <p>{@code 6-meta-step-down-supercluster}: the votes cross the gateways faster than the old leader's last entries.
+     * The new leader gets its first responses from the other clusters only with the next heartbeat, and the CLI's polls
+     * fail until then.
      */
     private static final ImmutableMap<String, String> ALTERNATIVE_SAMPLES =
             ImmutableMap.of(OUTDATED, "9-stream-info-caught-up", SUPERCLUSTER_STEP_DOWN, "6-meta-step-down-late");

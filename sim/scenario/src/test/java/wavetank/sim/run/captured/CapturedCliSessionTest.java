@@ -14,12 +14,13 @@ import wavetank.sim.run.command.CommandResult;
 import wavetank.sim.testdata.GoldenFiles;
 
 /**
- * Replays captured CLI sessions against simulated servers. Each command runs at its captured time, and its output is
- * compared except for times, IDs and request counters.
+ * Replays CLI sessions captured from real servers against simulated servers. Each command runs at its captured time,
+ * and its output is compared except for times, IDs and request counters.
  *
- * <p>A session line is a time in seconds followed by {@code ! kill server}, {@code $ capture : command} or, for output
- * that is not compared, {@code ~ capture : command}. A command that prompts is followed by {@code < answers}. Each seed
- * was chosen to give the captured replacement peers and leaders.
+ * <p>Each session is a file in the test resource directory {@code run/session}. A line is a time in seconds followed by
+ * {@code ! kill server}, {@code $ capture : command} or, for output that is not compared, {@code ~ capture : command}.
+ * A command that prompts is followed by {@code < answers}. Each seed was chosen so that the simulator picks the same
+ * replacement peers and leaders as in the capture.
  */
 final class CapturedCliSessionTest {
     /** Delay between cluster startup and the first command. */

@@ -14,11 +14,15 @@ import wavetank.sim.run.command.CommandResult;
 /**
  * Checks that failing CLI commands print the same errors as against a real cluster.
  *
- * <p>A session file consists of blocks: {@code $ command} followed by {@code = exit status} and an {@link OutputPattern}
- * of the output, or one of {@code ! kill servers}, {@code ! start servers} and {@code ! wait seconds}.
+ * <p>Each captured session is a file in the test resource directory {@code run/error-sessions}. It consists of blocks:
+ * {@code $ command} followed by {@code = exit status} and an {@link OutputPattern} of the output, or one of
+ * {@code ! kill servers}, {@code ! start server} and {@code ! wait seconds}.
  */
 final class CapturedErrorSessionTest {
-    /** With this seed, the error wins the race between the responses to a purge, as in the capture. */
+    /**
+     * Several servers respond to one purge request. With this seed, the error response arrives first, as in the
+     * capture.
+     */
     private static final long SEED = 3;
 
     private static final String THREE =

@@ -25,7 +25,7 @@ import wavetank.sim.wire.HeaderBlock;
  * for the format.
  */
 public final class CapturedResponseChecker {
-    /** Tokens that a capture has in place of a long success response or a missing response. */
+    /** Tokens that a capture has in place of a long success response, or of a response that never arrived. */
     private static final Set<String> PLACEHOLDERS = Set.of("ok", "no responders", "timeout");
 
     private final ClusterFixture fixture;

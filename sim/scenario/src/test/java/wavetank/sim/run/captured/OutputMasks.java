@@ -35,7 +35,10 @@ public final class OutputMasks {
                 .toList();
     }
 
-    /** Additionally masks values that depend on random choices, process load and catch-up speed. */
+    /**
+     * Masks everything that {@link #maskTimesAndIds} masks, and also values that depend on random choices, process load
+     * and catch-up speed.
+     */
     public static List<String> maskNondeterministic(String text) {
         return sortUnorderedRuns(maskTimesAndIds(maskProcessStats(maskConnections(maskIds(text.replace('\u00a0', ' '))))
                 .replaceAll("New leader elected \"\\S+\"", "New leader elected \"<server>\"")
@@ -86,7 +89,7 @@ public final class OutputMasks {
                 .replaceAll("CPU [\\d.]+|cpu=\\d+|mem=\\d+|subscriptions=\\d+", "<measure>");
     }
 
-    /** Masks the names of leaders and replicas, for sessions that do not fix the placement. */
+    /** Masks the names of leaders and replicas, for sessions that do not pin the placement. */
     public static List<String> maskPlacement(List<String> lines) {
         return sortUnorderedRuns(lines.stream()
                 .map(line -> line.replaceAll("^(Leader|Replica): n\\d-c1", "$1: <server>"))

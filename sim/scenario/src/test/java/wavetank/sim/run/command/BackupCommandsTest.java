@@ -80,7 +80,10 @@ final class BackupCommandsTest {
         assertThat(outcome.failures()).isEmpty();
     }
 
-    /** The consumer keeps its position, so most messages are never delivered in this run. */
+    /**
+     * The restored consumer keeps its position, so the checker must accept that most messages are never delivered in
+     * this run.
+     */
     @Test
     void restoredConsumerResumesAtItsPosition(@TempDir Path folder) {
         fill();
@@ -117,7 +120,7 @@ final class BackupCommandsTest {
         assertThat(outcome.failures()).isEmpty();
     }
 
-    /** Observed on real servers. */
+    /** The error is the one observed on real servers. */
     @Test
     void restoreFailsWithoutEnoughStorage(@TempDir Path folder) {
         fillAndBackUp(folder);
@@ -157,7 +160,7 @@ final class BackupCommandsTest {
         assertThat(outcome.failures()).isEmpty();
     }
 
-    /** Observed with the real CLI. */
+    /** The timeout and its message are those observed with the real CLI. */
     @Test
     void backupTimesOutWhenItsServerDies(@TempDir Path folder) {
         fixture.nats("stream add ONE --subjects one --defaults");

@@ -31,7 +31,7 @@ final class ConsumerCommandsIntegrationTest {
         assertThat(stdout("consumer edit ORDERS NEW --max-deliver 9 -f")).contains(position);
     }
 
-    /** The consumer is then ahead of its stream, which the invariant checker must accept. */
+    /** After the reset, the consumer is ahead of its stream, which the invariant checker must accept. */
     @Test
     void consumerCanBeResetBeyondLastSequence() {
         fixture.nats("consumer add ORDERS LATER --pull --defaults");

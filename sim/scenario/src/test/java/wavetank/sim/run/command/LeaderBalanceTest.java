@@ -6,8 +6,8 @@ import org.junit.jupiter.api.Test;
 import wavetank.sim.run.CompletedRun;
 
 /**
- * Tests leader balancing from the initial state of the capture {@code 03-reports-many-streams}, with the same output.
- * Where the real CLI picks servers and streams in random order, the simulator orders them by name.
+ * Checks that leader balancing, started from the initial state of the capture {@code 03-reports-many-streams}, prints
+ * the captured output. Where the real CLI picks servers and streams in random order, the simulator orders them by name.
  */
 final class LeaderBalanceTest {
     private static final String BALANCE = "nats stream cluster balance";

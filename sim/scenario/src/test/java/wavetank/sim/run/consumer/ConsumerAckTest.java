@@ -26,8 +26,8 @@ import wavetank.sim.run.command.SimConnection;
  * Replays acknowledgment sequences captured from a three-server nats-server 2.14.5 cluster and compares the consumer
  * state.
  *
- * <p>Each step has an operation, a consumer name or message index (-1 for the last), an argument and the expected
- * result. Request durations were not captured, so the pauses are estimates.
+ * <p>Each line of a capture is one step: an operation, a consumer name or message index (-1 for the last), an argument
+ * and the expected result. Request durations were not captured, so the pauses between steps are estimates.
  */
 final class ConsumerAckTest {
     private static final Set<String> STATE =

@@ -52,7 +52,7 @@ final class InactiveConsumersTest {
         assertThat(info()).contains("\"num_pending\"");
     }
 
-    /** Observed on real servers, also for a malformed request. */
+    /** Real servers behave the same way, for a malformed pull request too. */
     @Test
     void rejectedPullDoesNotKeepConsumerAlive() {
         create("{\"name\":\"E\",\"ack_policy\":\"explicit\",\"max_batch\":2}");

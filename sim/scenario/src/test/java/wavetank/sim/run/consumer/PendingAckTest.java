@@ -40,7 +40,8 @@ final class PendingAckTest {
     }
 
     /**
-     * Consumer state is written at most ten times per second. With several replicas, the others still have the acks.
+     * Consumer state is written at most ten times per second, so a kill loses the latest acks unless another replica
+     * has them.
      */
     @ParameterizedTest
     @CsvSource({"1, true", "3, false"})

@@ -118,7 +118,7 @@ final class WaitingPullsTest {
                 .contains("Outstanding Acks: " + pending + " out of");
     }
 
-    /** The stream's leader then has the only replica and also leads the consumer. */
+    /** After the scale-down, the stream's leader has the only replica and also leads the consumer. */
     @Test
     void streamScaleDownSendsNoStatus() {
         pull("W");

@@ -20,7 +20,7 @@ final class ElectionTimesTest {
         return CompletedRun.run(HEAD + "timeline: [" + timeline + "]\nexpect: [" + expected + "]\n");
     }
 
-    /** The election timeout is 4 to 9 s. */
+    /** The election timeout is 4 to 9 s, so the 10 s expectation holds and the two 4 s expectations fail. */
     @ParameterizedTest
     @ValueSource(
             strings = {

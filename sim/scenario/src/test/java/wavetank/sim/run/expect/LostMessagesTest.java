@@ -63,7 +63,10 @@ final class LostMessagesTest {
         assertThat(result.unmetCount()).isZero();
     }
 
-    /** The old leader has not learned of the new one yet. */
+    /**
+     * When the expectation is evaluated, the isolated old leader still considers itself the leader and lacks these
+     * messages.
+     */
     @Test
     void messagesOnNewLeaderAreNotLost() {
         CompletedRun outcome = CompletedRun.run(

@@ -51,7 +51,7 @@ final class DiskFaultTest {
                         + " (supported alternative: misdirect: {servers: n2, file: raft log})");
     }
 
-    // ---- small files, as handled by a real 2.14.5 server
+    // ---- consumer state and stream metadata files, as handled by a real 2.14.5 server
 
     /** Runs a scenario that applies {@code fault} to the files of one of the stream's servers. */
     private static CompletedRun runWithConsumerFault(int replicas, String server, String fault) {
@@ -105,8 +105,8 @@ final class DiskFaultTest {
     }
 
     /**
-     * A stream that lost its tail continues below the consumer's delivered sequence (NATS
-     * {@code reconcileStateWithStream}, added after 2.12.1).
+     * A stream that lost its tail assigns sequences that the consumer has already delivered. Only versions after 2.12.1
+     * rewind the consumer (NATS {@code reconcileStateWithStream}).
      */
     @Test
     void consumerReceivesMessagesThatReuseLostSequences() {

@@ -20,7 +20,7 @@ final class NetworkFaultTest {
             workload: [{publish: {to: orders.new, rate: 200/s, size: 4KiB}}]
             """;
 
-    /** For faults whose effect does not depend on the load. */
+    /** A faster scenario for faults whose effect does not depend on the load. */
     private static final String LIGHT_LOAD = LOAD.replace("200/s", "10/s");
 
     private static void assertPasses(String yaml) {

@@ -15,7 +15,7 @@ final class SuccessiveFaultsTest {
         return CompletedRun.run(HEAD + timeline);
     }
 
-    /** The last step fails if the server has recovered too early. */
+    /** The last timeline entry fails if the server has recovered too early. */
     @ParameterizedTest
     @CsvSource({
         "kill, start, kill, start",
@@ -66,7 +66,7 @@ final class SuccessiveFaultsTest {
         assertThat(outcome.failures()).isEmpty();
     }
 
-    /** n1 receives no vote request until n3 dies. */
+    /** n1 receives no vote request until n3 dies. The final {@code start} fails unless n1 has crashed by then. */
     @Test
     void crashPointOfLaterFaultStaysArmed() {
         CompletedRun outcome = CompletedRun.run(

@@ -44,8 +44,8 @@ final class UpgradeTest {
     }
 
     /**
-     * The older version starts with a corrupt snapshot and the newer one does not, which shows that the version is set
-     * per server.
+     * Version 2.12.1 can start with a corrupt meta snapshot and 2.14.5 cannot, which shows that the version is set per
+     * server.
      */
     @Test
     void serverBehavesAsItsOwnVersion() {

@@ -78,8 +78,8 @@ final class PermanentLossTest {
     }
 
     /**
-     * The leader of the old group adds any server that requests a catch-up. This is a known defect of 2.14.5, not of
-     * the simulator.
+     * The leader of the old Raft group adds any server that requests a catch-up. This is a known defect of nats-server
+     * 2.14.5, not of the simulator.
      */
     @Test
     void replacedReplicaThatReturnsIsAnAnomaly() {

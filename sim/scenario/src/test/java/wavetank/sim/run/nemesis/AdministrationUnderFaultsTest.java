@@ -25,7 +25,8 @@ import wavetank.sim.scenario.file.ScenarioReader;
  */
 class AdministrationUnderFaultsTest {
     /**
-     * Runs per try, each with its own timeline and seed. {@code -Dadministration.runs=100} gives over a thousand runs.
+     * Number of runs per jqwik try, each with its own timeline and seed. {@code -Dadministration.runs=100} gives over a
+     * thousand runs.
      */
     private static final int RUNS = Integer.getInteger("administration.runs", 1);
 

@@ -26,9 +26,7 @@ final class AccountLimitsTest {
                 "{\"name\":\"" + name + "\",\"subjects\":[\"" + name + ".>\"]" + extraFields + "}");
     }
 
-    /**
-     * Streams without an account belong to the first account, which commands without a user and conditions also use.
-     */
+    /** The first account is the default for streams, for conditions, and for commands that name no user. */
     @Test
     void commandsWithoutUserRunInFirstAccount() {
         CompletedRun outcome = CompletedRun.run(

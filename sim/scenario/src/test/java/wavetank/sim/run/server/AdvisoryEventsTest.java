@@ -194,8 +194,8 @@ final class AdvisoryEventsTest {
     }
 
     /**
-     * Like real servers, a replicated stream audits the removal although no client requested it. A single-replica
-     * stream does not.
+     * As on real servers, a replicated stream publishes an audit advisory for the removal although no client requested
+     * it. A single-replica stream does not.
      */
     @Test
     void workQueueRemovalIsAudited() {
@@ -345,7 +345,7 @@ final class AdvisoryEventsTest {
         assertThat(events).isEmpty();
     }
 
-    /** A leader elected after an update did not respond to that update and must not do so now. */
+    /** The previous leader already responded to the update, so a leader elected later must not respond to it again. */
     @Test
     void newLeaderDoesNotRepeatConsumerUpdateAdvisory() {
         createStream();

@@ -204,7 +204,7 @@ final class MonitoringEndpointsTest {
                 .doesNotContain("subscriptions_list");
     }
 
-    /** Observed on a real server. */
+    /** A real server ignores the body too. */
     @ParameterizedTest
     @ValueSource(strings = {"{", "{\"server_name\":\"unknown\"}"})
     void idzIgnoresRequestBody(String body) {

@@ -54,9 +54,9 @@ final class RaftEventOrderTest {
     }
 
     /**
-     * Two of three disks are wiped, and those two servers must not create an empty stream. The meta leader has taken a
-     * snapshot since the stream was created. Without that snapshot they can, as real servers did in two of three
-     * attempts.
+     * Two of three disks are wiped, and those two servers must not create an empty stream. The scenario waits until the
+     * meta leader has taken a snapshot that includes the stream. Without such a snapshot they can create one, as real
+     * servers did in two of three experiments.
      */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})

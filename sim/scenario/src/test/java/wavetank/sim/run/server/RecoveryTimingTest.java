@@ -154,9 +154,9 @@ final class RecoveryTimingTest {
     }
 
     /**
-     * Real: min 1.06 s, median 1.74 s, max 3.0 s (of 30). Some simulated replicas are current within milliseconds,
-     * because their Raft node already exists when the leader's add-peer entry arrives. A real server is still creating
-     * the node then.
+     * Real cluster: min 1.06 s, median 1.74 s, max 3.0 s (30 samples). Some simulated replicas are current within
+     * milliseconds, because their Raft node already exists when the leader's add-peer entry arrives. A real server is
+     * still creating the node then.
      */
     @Tag("campaign")
     @Test

@@ -89,8 +89,8 @@ final class StorageLimitTest {
     }
 
     /**
-     * Replicas without storage catch up, halt and fall behind while servers fail. The resulting violations are waived,
-     * and there are no others.
+     * Replicas on full servers catch up, halt and fall behind while other faults occur. The resulting violations are
+     * waived, and there are no others.
      */
     @ParameterizedTest
     @ValueSource(ints = {3, 4, 10, 12, 21, 32})

@@ -64,7 +64,7 @@ final class BackupClient implements ProtocolClient.Receiver {
     }
 
     /** Requests a backup in 1 KiB chunks and returns the metadata that the CLI saves next to the archive. */
-    String request(String stream, int windowBytes) {
+    String requestBackup(String stream, int windowBytes) {
         String request =
                 "{\"deliver_subject\":\"" + inbox + "\",\"chunk_size\":1024,\"window_size\":" + windowBytes + "}";
         JsonNode response = CapturedJson.parse(request("$JS.API.STREAM.SNAPSHOT." + stream, request.getBytes(UTF_8)));

@@ -21,7 +21,10 @@ final class ConcurrentStreamUpdateTest {
               - {after: 3s, show: 'nats request orders.x "" %s'}
             """;
 
-    /** The server calls NATS {@code processStreamLeaderChange} for a single-replica stream too. */
+    /**
+     * Scaling to one replica removes the Raft group. The server then calls NATS {@code processStreamLeaderChange}, as
+     * it does for a replicated stream, which clears the state of in-flight publishes.
+     */
     @Test
     void inFlightStateIsClearedWhenGroupIsRemoved() {
         String first = "-H Nats-Expected-Last-Subject-Sequence:1";

@@ -169,7 +169,8 @@ final class MirrorsAndSourcesTest {
     }
 
     /**
-     * Observed with streams and with key-value buckets. A stream that still has its first message sources all messages.
+     * Observed on real servers with streams and key-value buckets. Without start options, a stream that has removed its
+     * first message skips the older messages of a new source; one that still has it sources them all.
      */
     @ParameterizedTest
     @CsvSource(
@@ -372,7 +373,7 @@ final class MirrorsAndSourcesTest {
         assertThat(directGets("O")).contains("No responders").doesNotContain("Nats-Stream");
     }
 
-    /** Observed on real servers for 50 s. */
+    /** Real servers did not resolve the origin within 50 s either. */
     @ParameterizedTest
     @ValueSource(strings = {"{}", "{\"api\":\"\",\"deliver\":\"x.y\"}", "{\"api\":\"$JS.hub.API\"}"})
     void externalOriginIsNotResolvedLocally(String external) {

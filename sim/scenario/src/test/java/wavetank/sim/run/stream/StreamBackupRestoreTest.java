@@ -103,7 +103,10 @@ final class StreamBackupRestoreTest {
         assertThat(pick.path("num_pending").asInt()).isEqualTo(6);
     }
 
-    /** Uses a window small enough that chunks wait for acknowledgments. Advisories follow the order of real servers. */
+    /**
+     * Uses a window small enough that chunks wait for acknowledgments. Advisories are published in the same order as on
+     * real servers.
+     */
     @Test
     void backupAndRestoreRoundTrip() {
         ClusterFixture fixture = clusterOf(3);
@@ -115,7 +118,7 @@ final class StreamBackupRestoreTest {
         fill(fixture, 20);
         JsonNode before = request(fixture, "STREAM.INFO.SHOP");
 
-        String meta = client.request("SHOP", 2_048);
+        String meta = client.requestBackup("SHOP", 2_048);
         StringBuilder finalStatus = new StringBuilder();
         byte[] archive = client.receive(true, finalStatus);
         assertThat(finalStatus).hasToString("NATS/1.0 204");
@@ -144,7 +147,7 @@ final class StreamBackupRestoreTest {
         BackupClient client = new BackupClient(fixture);
         client.restore("SHOP", SHOP_META, SHOP);
         fill(fixture, 5);
-        client.request("SHOP", 2_048);
+        client.requestBackup("SHOP", 2_048);
         StringBuilder finalStatus = new StringBuilder();
         assertThat(client.receive(false, finalStatus)).hasSize(2_048);
         assertThat(finalStatus).hasToString("NATS/1.0 408 No Flow Response");
@@ -156,10 +159,10 @@ final class StreamBackupRestoreTest {
         BackupClient client = new BackupClient(fixture);
         client.restore("SHOP", SHOP_META, SHOP);
         fill(fixture, 5);
-        client.request("SHOP", 2_048);
+        client.requestBackup("SHOP", 2_048);
         client.unsubscribe();
         BackupClient next = new BackupClient(fixture);
-        next.request("SHOP", 2_048);
+        next.requestBackup("SHOP", 2_048);
         assertThat(next.receive(true, new StringBuilder())).hasSizeGreaterThan(5_000);
     }
 

@@ -66,7 +66,7 @@ final class StreamSettingsTest {
         checker.assertMatches(capture);
     }
 
-    /** Sends each group of messages without waiting for responses. Blank lines separate the groups. */
+    /** Sends each group of messages without waiting for responses. In the capture, blank lines separate the groups. */
     @Test
     void inFlightMessagesCountTowardChecks() {
         SoftAssertions softly = new SoftAssertions();
