@@ -58,7 +58,7 @@ public final class LinkFaults {
      */
     private void closeIfStale(SimServer from, SimServer to, long since) {
         Link link = routes.link(from, to);
-        if (link.isCut() && link.cutSince() == since) {
+        if (link.isCut() && link.cutStartTime() == since) {
             reset(from, to);
         }
     }

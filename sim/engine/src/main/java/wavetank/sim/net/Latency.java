@@ -32,12 +32,12 @@ public final class Latency {
     /** Creates a distribution from delays in ascending order. */
     private Latency(long[] micros, String description) {
         long largest = micros[SIZE - 1];
-        boolean fits = largest <= Character.MAX_VALUE;
+        boolean fitsIn16Bits = largest <= Character.MAX_VALUE;
         this.shift = Math.max(0, Integer.SIZE + 1 - Long.numberOfLeadingZeros(largest));
-        this.charTable = fits ? new char[SIZE] : EMPTY_TABLE;
-        this.intTable = new int[fits ? 0 : SIZE];
+        this.charTable = fitsIn16Bits ? new char[SIZE] : EMPTY_TABLE;
+        this.intTable = new int[fitsIn16Bits ? 0 : SIZE];
         for (int i = 0; i < SIZE; i++) {
-            if (fits) {
+            if (fitsIn16Bits) {
                 charTable[i] = (char) micros[i];
             } else {
                 intTable[i] = (int) (micros[i] >> shift);
@@ -86,20 +86,20 @@ public final class Latency {
     public static Latency quantiles(List<Long> values) {
         return fromQuantileFunction(
                 p -> {
-                    double at = p * (values.size() - 1);
-                    int below = (int) at;
-                    double fraction = at - below;
-                    int above = Math.min(below + 1, values.size() - 1);
-                    return values.get(below) * (1 - fraction) + values.get(above) * fraction;
+                    double position = p * (values.size() - 1);
+                    int lowerIndex = (int) position;
+                    double fraction = position - lowerIndex;
+                    int upperIndex = Math.min(lowerIndex + 1, values.size() - 1);
+                    return values.get(lowerIndex) * (1 - fraction) + values.get(upperIndex) * fraction;
                 },
                 "quantiles " + values);
     }
 
-    private interface Quantile {
+    private interface QuantileFunction {
         double at(double probability);
     }
 
-    private static Latency fromQuantileFunction(Quantile quantile, String description) {
+    private static Latency fromQuantileFunction(QuantileFunction quantile, String description) {
         long[] table = new long[SIZE];
         for (int i = 0; i < SIZE; i++) {
             table[i] = Math.max(0, Math.round(quantile.at((i + 0.5) / SIZE)));

@@ -29,7 +29,7 @@ public final class Link {
     private boolean connected;
 
     /** Number of the current connection, incremented whenever a connection is closed. */
-    private int connection;
+    private int connectionNumber;
 
     private Latency latency;
 
@@ -38,11 +38,12 @@ public final class Link {
 
     /** Time at which the link reopens after its last cut was healed. */
     private long openAt;
-    private int cuts;
-    private long cutSince;
+
+    private int cutCount;
+    private long cutStartTime;
 
     /** Time at which the current cut began to drop messages; {@link Micros#NEVER} if it only delays them. */
-    private long lostAt;
+    private long firstLossTime;
 
     /** Whether the connection is closed but its in-flight messages are still delivered. */
     private boolean draining;
@@ -87,8 +88,8 @@ public final class Link {
     }
 
     /** Returns the number of the current connection. Messages sent on an earlier connection are never delivered. */
-    public int connection() {
-        return connection;
+    public int connectionNumber() {
+        return connectionNumber;
     }
 
     public Latency latency() {
@@ -110,7 +111,7 @@ public final class Link {
 
     // ---- connection
 
-    void connect(boolean up) {
+    void setConnected(boolean up) {
         if (!up || draining) {
             resetConnection();
         }
@@ -119,10 +120,10 @@ public final class Link {
     }
 
     private void resetConnection() {
-        connection++;
+        connectionNumber++;
         stalled = null;
         openAt = 0;
-        blockedUntil = cuts > 0 ? Micros.NEVER : 0;
+        blockedUntil = cutCount > 0 ? Micros.NEVER : 0;
         retransmitQueue = null;
         queue.clear();
         datagramDepartures.clear();
@@ -140,7 +141,7 @@ public final class Link {
      * not blocked.
      */
     public boolean canDeliver(int sentOnConnection, long now) {
-        return sentOnConnection == connection && !isBlocked(now);
+        return sentOnConnection == connectionNumber && !isBlocked(now);
     }
 
     // ---- cuts
@@ -152,12 +153,12 @@ public final class Link {
 
     /** Returns whether at least one fault cuts the link. */
     public boolean isCut() {
-        return cuts > 0;
+        return cutCount > 0;
     }
 
     /** Returns the start time of the current cut. */
-    public long cutSince() {
-        return cutSince;
+    public long cutStartTime() {
+        return cutStartTime;
     }
 
     /**
@@ -165,7 +166,7 @@ public final class Link {
      * {@linkplain #stall stalled}. If the link is cut again before it reopens, the earlier retry time still applies,
      * which keeps the messages in order.
      */
-    public long nextAttempt(long now) {
+    public long nextDeliveryAttemptTime(long now) {
         return now < openAt ? openAt : blockedUntil;
     }
 
@@ -175,13 +176,13 @@ public final class Link {
      * @param dropsMessages whether messages are dropped and must be retransmitted, rather than just delayed
      */
     public void cut(long now, boolean dropsMessages) {
-        if (cuts++ == 0) {
-            cutSince = now;
-            lostAt = Micros.NEVER;
+        if (cutCount++ == 0) {
+            cutStartTime = now;
+            firstLossTime = Micros.NEVER;
             blockedUntil = Micros.NEVER;
         }
         if (dropsMessages) {
-            lostAt = Math.min(lostAt, now);
+            firstLossTime = Math.min(firstLossTime, now);
         }
     }
 
@@ -207,26 +208,26 @@ public final class Link {
      * Removes one cut. Without cuts the link reopens: at the next retransmission if messages were dropped, otherwise
      * immediately.
      *
-     * @return the stalled messages in order, to be delivered at {@link #nextAttempt}; empty if the link is still
+     * @return the stalled messages in order, to be delivered at {@link #nextDeliveryAttemptTime}; empty if the link is still
      *     cut
      */
     public Deque<Event> heal(long now) {
-        assert cuts > 0 : number + " is not cut";
-        if (--cuts > 0) {
+        assert cutCount > 0 : number + " is not cut";
+        if (--cutCount > 0) {
             return new ArrayDeque<>();
         }
         Deque<Event> waiting = takeStalled();
         if (waiting != null && openAt <= now) {
-            openAt = lostAt == Micros.NEVER ? now : nextRetransmission(lostAt, now);
+            openAt = firstLossTime == Micros.NEVER ? now : nextRetransmission(firstLossTime, now);
         }
         blockedUntil = openAt;
         return waiting == null ? new ArrayDeque<>() : waiting;
     }
 
     /** Returns the next TCP retransmission time: 0.2 s after the loss, with the timeout doubling on each attempt. */
-    private static long nextRetransmission(long lostAt, long now) {
+    private static long nextRetransmission(long firstLossTime, long now) {
         long timeout = INITIAL_RTO;
-        long at = lostAt + timeout;
+        long at = firstLossTime + timeout;
         while (at < now) {
             timeout = Math.min(timeout * 2, MAX_RTO);
             at += timeout;
@@ -238,10 +239,10 @@ public final class Link {
 
     /** Returns whether messages are subject to latency only. */
     public boolean isUnimpaired(long now) {
-        return !degraded || hasRecovered(now);
+        return !degraded || checkRecovered(now);
     }
 
-    private boolean hasRecovered(long now) {
+    private boolean checkRecovered(long now) {
         degraded = impaired || isRetransmitting() || !queue.isEmpty() || now < lastArrival;
         return !degraded;
     }

@@ -2,35 +2,35 @@ package wavetank.sim.net;
 
 /** The {@link Link} of every ordered pair of servers. */
 public final class LinkMatrix {
-    private int servers;
+    private int serverCount;
     private Link[] links;
 
-    /** Creates disconnected links that all have the latency {@code initial}. */
-    public LinkMatrix(int servers, Latency initial) {
-        this.servers = servers;
-        this.links = new Link[servers * servers];
+    /** Creates disconnected links that all have the latency {@code initialLatency}. */
+    public LinkMatrix(int serverCount, Latency initialLatency) {
+        this.serverCount = serverCount;
+        this.links = new Link[serverCount * serverCount];
         for (int number = 0; number < links.length; number++) {
-            links[number] = new Link(number, initial);
+            links[number] = new Link(number, initialLatency);
         }
     }
 
     /** Adds the links of one more server. Existing links keep their numbers. */
-    public void addServer(Latency initial) {
-        Link[] grown = new Link[(servers + 1) * (servers + 1)];
+    public void addServer(Latency initialLatency) {
+        Link[] grown = new Link[(serverCount + 1) * (serverCount + 1)];
         int number = links.length;
-        for (int from = 0; from <= servers; from++) {
-            for (int to = 0; to <= servers; to++) {
-                boolean isNew = from == servers || to == servers;
-                grown[from * (servers + 1) + to] = isNew ? new Link(number++, initial) : link(from, to);
+        for (int from = 0; from <= serverCount; from++) {
+            for (int to = 0; to <= serverCount; to++) {
+                boolean isNew = from == serverCount || to == serverCount;
+                grown[from * (serverCount + 1) + to] = isNew ? new Link(number++, initialLatency) : link(from, to);
             }
         }
         links = grown;
-        servers++;
+        serverCount++;
     }
 
     /** Returns the link from one server to another. */
     public Link link(int from, int to) {
-        return links[from * servers + to];
+        return links[from * serverCount + to];
     }
 
     public boolean isConnected(int from, int to) {
@@ -41,9 +41,9 @@ public final class LinkMatrix {
      * Opens or closes the connection between two servers in both directions. Closing drops stalled and in-flight
      * messages.
      */
-    public void connect(int a, int b, boolean up) {
-        link(a, b).connect(up);
-        link(b, a).connect(up);
+    public void setConnected(int a, int b, boolean up) {
+        link(a, b).setConnected(up);
+        link(b, a).setConnected(up);
     }
 
     /**
@@ -52,6 +52,6 @@ public final class LinkMatrix {
      */
     public void closeGracefully(int from, int to) {
         link(from, to).drain();
-        link(to, from).connect(false);
+        link(to, from).setConnected(false);
     }
 }

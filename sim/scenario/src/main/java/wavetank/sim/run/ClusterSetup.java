@@ -69,20 +69,20 @@ final class ClusterSetup {
 
     void run() {
         context.cluster().startAll();
-        await("a meta leader with all servers as peers", this::isMetaComplete);
+        await("a meta leader with all servers as peers", this::hasMetaLeaderWithAllPeers);
         scenario.metaLeader().ifPresent(this::moveMetaLeader);
         for (StreamSpec stream : scenario.streams()) {
-            create(stream);
+            createStream(stream);
         }
         location = SourceLocation.UNKNOWN;
         connections.values().forEach(SimConnection::close);
-        await("a leader and current replicas for every stream and consumer", this::isSettled);
+        await("a leader and current replicas for every stream and consumer", this::areAllGroupsCurrent);
         long quietUntil = context.cluster().now() + QUIET_BEFORE_T0;
         context.cluster().loop().runUntil(quietUntil);
-        await("a leader and current replicas for every stream and consumer", this::isSettled);
+        await("a leader and current replicas for every stream and consumer", this::areAllGroupsCurrent);
     }
 
-    private boolean isMetaComplete() {
+    private boolean hasMetaLeaderWithAllPeers() {
         RaftView meta = context.inspector().leaderView(new GroupRef.Meta());
         int servers = context.cluster().servers().size();
         return meta != null
@@ -95,7 +95,7 @@ final class ClusterSetup {
      * Returns whether all groups are current. Called after every event, so it first checks the group that was lagging
      * last time.
      */
-    private boolean isSettled() {
+    private boolean areAllGroupsCurrent() {
         ClusterInspector inspector = context.inspector();
         if (laggingGroup != null && !inspector.isCurrent(laggingGroup)) {
             return false;
@@ -147,7 +147,7 @@ final class ClusterSetup {
 
     // ---- streams
 
-    private void create(StreamSpec stream) {
+    private void createStream(StreamSpec stream) {
         location = stream.location();
         overridePlacement(stream);
         requestOrFail(
@@ -167,7 +167,7 @@ final class ClusterSetup {
             stream.messages().ifPresent(preload -> preload(stream, preload));
         }
         for (ConsumerSpec consumer : stream.consumers()) {
-            create(stream, consumer);
+            createConsumer(stream, consumer);
         }
         if (interestRetention) {
             stream.messages().ifPresent(preload -> preload(stream, preload));
@@ -228,12 +228,12 @@ final class ClusterSetup {
         }
     }
 
-    private void create(StreamSpec stream, ConsumerSpec consumer) {
+    private void createConsumer(StreamSpec stream, ConsumerSpec consumer) {
         location = consumer.location();
         int leader = consumer.leader().map(this::serverIndex).orElse(RaftView.NO_PEER);
         overridePlacement(new PlacementOverride(List.of(), leader));
         String durable = consumer.config().durableName();
-        Payload created = requestOrFail(
+        Payload createResponse = requestOrFail(
                 stream.account(),
                 "$JS.API.CONSUMER.CREATE." + stream.name() + (consumer.name().isEmpty() ? "" : "." + consumer.name()),
                 new ApiRequest.ConsumerCreate(
@@ -241,7 +241,7 @@ final class ClusterSetup {
                 entryServerFor(stream));
         clearPlacementOverride();
         if (consumer.unprocessed().isPresent()
-                && ResponseReader.read(created) instanceof ApiResponse.Consumer response) {
+                && ResponseReader.read(createResponse) instanceof ApiResponse.Consumer response) {
             skipProcessed(stream, response.info(), consumer.unprocessed().get());
         }
         GroupRef group = new GroupRef.Consumer(stream.name(), consumer.name());

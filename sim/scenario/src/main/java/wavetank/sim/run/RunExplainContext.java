@@ -24,9 +24,9 @@ final class RunExplainContext implements ExplainContext.Fork {
     interface Replayer {
         ExplainContext.Fork copy();
 
-        void replay(Function<SimCluster, ClusterObserver> observer);
+        void replay(Function<SimCluster, ClusterObserver> observerFactory);
 
-        List<String> violation();
+        List<String> violationLines();
     }
 
     private final RunContext context;
@@ -115,12 +115,12 @@ final class RunExplainContext implements ExplainContext.Fork {
 
     @Override
     public List<String> violation() {
-        return replayer.violation();
+        return replayer.violationLines();
     }
 
     @Override
-    public void replay(Function<SimCluster, ClusterObserver> observer) {
-        replayer.replay(observer);
+    public void replay(Function<SimCluster, ClusterObserver> observerFactory) {
+        replayer.replay(observerFactory);
     }
 
     @Override

@@ -74,7 +74,7 @@ public final class ScenarioRun {
     private static final long DEFAULT_TAIL_MICROS = 30 * SECOND;
 
     /** Totals for the result line. {@code time} is in µs since t0. */
-    private record RunTotals(long time, long steps, long acked, long digest) {}
+    private record RunTotals(long time, long eventCount, long acked, long digest) {}
 
     private final Scenario scenario;
     private final long seed;
@@ -222,9 +222,9 @@ public final class ScenarioRun {
      * starts.
      */
     public void onEachEvent(Runnable callback) {
-        Runnable before = afterEachEvent;
+        Runnable previousCallback = afterEachEvent;
         afterEachEvent = () -> {
-            before.run();
+            previousCallback.run();
             if (context.hasStarted()) {
                 callback.run();
             }
@@ -323,24 +323,24 @@ public final class ScenarioRun {
     private void execute(OptionalLong until) {
         setUp();
         startWorkloadsAndFaults();
-        long stop = until.orElse(Micros.NEVER);
-        timeline.execute(scenario.timeline(), stop);
+        long stopTime = until.orElse(Micros.NEVER);
+        timeline.execute(scenario.timeline(), stopTime);
         long runEnd = endOfRun();
-        timeline.advanceTo(Math.min(stop, runEnd));
+        timeline.advanceTo(Math.min(stopTime, runEnd));
         runShowCommands();
         workloads.stop(Optional.empty());
-        boolean settles = scenario.settle().enabled() && stop > runEnd;
-        if (settles) {
+        boolean shouldSettle = scenario.settle().enabled() && stopTime > runEnd;
+        if (shouldSettle) {
             convergenceCheck.run();
         }
-        for (DeclaredExpectation expected : scenario.expect()) {
-            if (settles) {
-                expectations.checkSettled(expected);
+        for (DeclaredExpectation expectation : scenario.expect()) {
+            if (shouldSettle) {
+                expectations.checkSettled(expectation);
             } else {
-                expectations.check(expected);
+                expectations.check(expectation);
             }
         }
-        if (settles && violationPolicy.isEnabled()) {
+        if (shouldSettle && violationPolicy.isEnabled()) {
             totalsBeforeProgressCheck = Optional.of(currentTotals());
             commands.stopBackgroundCommands();
             new ProgressCheck(context, violationPolicy).check();
@@ -388,16 +388,16 @@ public final class ScenarioRun {
      * Parses an interactively entered line into an entry for {@link #execute(TimelineEntry)}.
      *
      * @param source name of the input, for error messages
-     * @param number line number, from 1
+     * @param lineNumber line number, from 1
      * @throws ScenarioException if the line is invalid or its action is not supported
      */
-    public ActionLineParser.ParsedEntry parseLine(String source, int number, String line) {
+    public ActionLineParser.ParsedEntry parseLine(String source, int lineNumber, String line) {
         ActionLineParser.ParsedEntry parsed = ActionLineParser.parse(
                 source,
-                number,
+                lineNumber,
                 line,
                 scenarioWithManualEntries(),
-                context.inspector().knownNames());
+                context.inspector().knownAssets());
         TimelineExecutor.requireSupported(source, List.of(parsed.entry()));
         return parsed;
     }
@@ -427,12 +427,12 @@ public final class ScenarioRun {
      * @return elapsed time in µs; a {@code wait} of this length has the same effect
      */
     public long step(Consumer<String> lines) {
-        long before = context.time();
+        long startTime = context.time();
         cluster().setObserver(new CompositeObserver(tracer(lines), allObservers()));
         cluster().loop().step(cluster().now() + Micros.MINUTE);
         context.advanceTo(context.time());
         cluster().setObserver(allObservers());
-        long elapsed = context.time() - before;
+        long elapsed = context.time() - startTime;
         manualEntries.add(waitEntry(elapsed));
         timeline.countExternalAction();
         return elapsed;
@@ -494,7 +494,7 @@ public final class ScenarioRun {
                     }
 
                     @Override
-                    public List<String> violation() {
+                    public List<String> violationLines() {
                         return violationReport.map(ViolationReport::lines).orElse(List.of());
                     }
                 });
@@ -592,8 +592,9 @@ public final class ScenarioRun {
         if (scenario.runForMicros().isPresent()) {
             return Math.max(context.time(), scenario.runForMicros().getAsLong());
         }
-        boolean idle = scenario.timeline().isEmpty() && scenario.workloads().isEmpty();
-        return context.time() + (idle ? 0 : DEFAULT_TAIL_MICROS);
+        boolean hasNoActivity =
+                scenario.timeline().isEmpty() && scenario.workloads().isEmpty();
+        return context.time() + (hasNoActivity ? 0 : DEFAULT_TAIL_MICROS);
     }
 
     private void runShowCommands() {
@@ -630,7 +631,7 @@ public final class ScenarioRun {
 
     /** Returns the result that the run would have if it ended now. */
     public RunResult result() {
-        long minimum =
+        long minAcked =
                 scenario.checks().minAcked().orElse(workloads.publishers().isEmpty() ? 0 : 1);
         RunTotals totals = totalsBeforeProgressCheck.orElseGet(this::currentTotals);
         RunResult.Verdict verdict = RunResult.Verdict.PASS;
@@ -639,14 +640,14 @@ public final class ScenarioRun {
                 || !expectations.allMet()
                 || !anomalies.stream().allMatch(Anomaly::allowed)) {
             verdict = RunResult.Verdict.FAIL;
-        } else if (totals.acked() < minimum) {
+        } else if (totals.acked() < minAcked) {
             verdict = RunResult.Verdict.INCONCLUSIVE;
         }
         return new RunResult(
                 verdict,
                 seed,
                 totals.time(),
-                totals.steps(),
+                totals.eventCount(),
                 faults.applied().size(),
                 totals.acked(),
                 expectations.lostCount(),

@@ -58,18 +58,18 @@ final class TimelineExecutor {
     private final WorkloadManager workloads;
     private final ExpectationEvaluator expectations;
     private final RunOutput output;
-    private final List<RepeatingEntry> repeating = new ArrayList<>();
+    private final List<RepeatingEntry> repeatingEntries = new ArrayList<>();
     private final ExplainHandler explainHandler;
-    private long end = Micros.NEVER;
+    private long endTime = Micros.NEVER;
 
     /** Number of completed actions. */
-    private long performed;
+    private long performedCount;
 
     /**
      * During a replay, the number of actions after which to stop; otherwise {@link Micros#NEVER}. A replay also
-     * executes entries that are due exactly at {@link #end}.
+     * executes entries that are due exactly at {@link #endTime}.
      */
-    private long stopBefore = Micros.NEVER;
+    private long replayActionLimit = Micros.NEVER;
 
     TimelineExecutor(
             RunContext context,
@@ -113,7 +113,7 @@ final class TimelineExecutor {
 
     /** Executes entries until {@code until} µs after t0 and returns those that were not reached. */
     List<TimelineEntry> execute(List<TimelineEntry> entries, long until) {
-        end = until;
+        endTime = until;
         for (int i = 0; i < entries.size(); i++) {
             TimelineEntry entry = entries.get(i);
             if (hasReachedEnd()) {
@@ -121,7 +121,7 @@ final class TimelineExecutor {
             }
             long startedAt = context.time();
             if (entry.trigger() instanceof Trigger.Every every) {
-                repeating.add(new RepeatingEntry(entry, every.micros(), context.time() + every.micros()));
+                repeatingEntries.add(new RepeatingEntry(entry, every.micros(), context.time() + every.micros()));
             } else if (await(entry)) {
                 perform(entry);
             } else if (hasReachedEnd()) {
@@ -135,28 +135,28 @@ final class TimelineExecutor {
 
     /** Returns the number of completed actions, excluding one that is in progress. */
     long performedCount() {
-        return performed;
+        return performedCount;
     }
 
     /** Counts an action that was performed outside the timeline. */
     void countExternalAction() {
-        performed++;
+        performedCount++;
     }
 
     /**
-     * Replays {@code entries} to the point at which the original timeline had completed {@code actions} actions, at
+     * Replays {@code entries} to the point at which the original timeline had completed {@code actionCount} actions, at
      * {@code time} µs after t0.
      */
-    void replayUpTo(List<TimelineEntry> entries, long actions, long time) {
-        stopBefore = actions;
+    void replayUpTo(List<TimelineEntry> entries, long actionCount, long time) {
+        replayActionLimit = actionCount;
         try {
             execute(entries, time);
         } catch (StoppedException e) {
-            assert performed == actions : performed + " of " + actions;
+            assert performedCount == actionCount : performedCount + " of " + actionCount;
         }
         context.advanceTo(time);
-        stopBefore = Micros.NEVER;
-        end = Micros.NEVER;
+        replayActionLimit = Micros.NEVER;
+        endTime = Micros.NEVER;
     }
 
     /** Thrown to stop a replay after its last action. */
@@ -167,12 +167,12 @@ final class TimelineExecutor {
     }
 
     private boolean hasReachedEnd() {
-        return stopBefore == Micros.NEVER ? context.time() >= end : context.time() > end;
+        return replayActionLimit == Micros.NEVER ? context.time() >= endTime : context.time() > endTime;
     }
 
     /** Advances to {@code time} µs after t0, executing repeating entries as they fall due. */
     void advanceTo(long time) {
-        long stop = Math.min(time, end);
+        long stop = Math.min(time, endTime);
         for (RepeatingEntry next = nextDue(stop); next != null; next = nextDue(stop)) {
             context.advanceTo(Math.max(next.dueAt, context.time()));
             next.dueAt += next.period;
@@ -183,7 +183,7 @@ final class TimelineExecutor {
 
     private @Nullable RepeatingEntry nextDue(long until) {
         RepeatingEntry first = null;
-        for (RepeatingEntry candidate : repeating) {
+        for (RepeatingEntry candidate : repeatingEntries) {
             if (candidate.dueAt <= until && (first == null || candidate.dueAt < first.dueAt)) {
                 first = candidate;
             }
@@ -206,7 +206,7 @@ final class TimelineExecutor {
 
     private boolean await(TimelineEntry entry, Trigger.OnCondition onCondition) {
         long timeoutAt = context.time() + onCondition.withinMicros();
-        long deadline = Math.min(timeoutAt, end);
+        long deadline = Math.min(timeoutAt, endTime);
         boolean met = conditions.holds(onCondition.condition());
         while (!met && context.time() < deadline) {
             RepeatingEntry next = nextDue(deadline);
@@ -217,7 +217,7 @@ final class TimelineExecutor {
                 perform(next.entry);
             }
         }
-        if (!met && timeoutAt <= end) {
+        if (!met && timeoutAt <= endTime) {
             expectations.recordFailure(
                     entry.location(),
                     "when: " + onCondition.text(),
@@ -236,11 +236,11 @@ final class TimelineExecutor {
     // ---- executing actions
 
     private void perform(TimelineEntry entry) {
-        if (performed == stopBefore) {
+        if (performedCount == replayActionLimit) {
             throw new StoppedException();
         }
         performAction(entry);
-        performed++;
+        performedCount++;
     }
 
     private void performAction(TimelineEntry entry) {
@@ -255,8 +255,8 @@ final class TimelineExecutor {
                 throw new ScenarioException(context.scenario().file(), entry.location(), "answers: " + e.getMessage());
             }
         }
-        for (DeclaredExpectation expected : entry.expect()) {
-            expectations.check(expected);
+        for (DeclaredExpectation expectation : entry.expect()) {
+            expectations.check(expectation);
         }
     }
 

@@ -21,11 +21,11 @@ public final class ClusterFixture {
     public static final GroupRef ORDERS = new GroupRef.Stream("ORDERS");
 
     /** A scenario with five servers and no streams. */
-    public static final String FIVE = "scenario: five servers\nclusters: [{name: C1, servers: 5}]\n";
+    public static final String FIVE_SERVERS = "scenario: five servers\nclusters: [{name: C1, servers: 5}]\n";
 
     /** A scenario with five servers and a three-replica stream that has one consumer. */
-    public static final String FIVE_WITH_ORDERS =
-            FIVE + "streams: [{name: ORDERS, subjects: [orders.>], replicas: 3, consumers: [{name: NEW}]}]\n";
+    public static final String FIVE_SERVERS_WITH_ORDERS =
+            FIVE_SERVERS + "streams: [{name: ORDERS, subjects: [orders.>], replicas: 3, consumers: [{name: NEW}]}]\n";
 
     private final ScenarioRun run;
 
@@ -34,21 +34,21 @@ public final class ClusterFixture {
     }
 
     /** Sets up the cluster of a scenario given as YAML. */
-    public static ClusterFixture start(String text, long seed) {
-        return start(text, seed, CliStyle.MODERN);
+    public static ClusterFixture start(String yaml, long seed) {
+        return start(yaml, seed, CliStyle.MODERN);
     }
 
-    static ClusterFixture start(String text, long seed, CliStyle style) {
+    static ClusterFixture start(String yaml, long seed, CliStyle style) {
         ScenarioRun run =
-                new ScenarioRun(ScenarioReader.read("fixture.yaml", text), seed, style, new RecordingOutput());
+                new ScenarioRun(ScenarioReader.read("fixture.yaml", yaml), seed, style, new RecordingOutput());
         run.setUp();
         return new ClusterFixture(run);
     }
 
     /** Sets up the cluster without invariant checks, as {@code wavetank serve} does. */
-    public static ClusterFixture startUnchecked(String text, long seed) {
+    public static ClusterFixture startUnchecked(String yaml, long seed) {
         ScenarioRun run = new ScenarioRun(
-                ScenarioReader.read("fixture.yaml", text), seed, CliStyle.MODERN, new RecordingOutput(), false);
+                ScenarioReader.read("fixture.yaml", yaml), seed, CliStyle.MODERN, new RecordingOutput(), false);
         run.setUp();
         return new ClusterFixture(run);
     }

@@ -12,13 +12,13 @@ public final class CompletedRun {
     private CompletedRun() {}
 
     /** Runs a scenario given as YAML with seed 1. */
-    public static CompletedRun run(String text) {
-        return run(text, 1);
+    public static CompletedRun run(String yaml) {
+        return run(yaml, 1);
     }
 
-    public static CompletedRun run(String text, long seed) {
+    public static CompletedRun run(String yaml, long seed) {
         CompletedRun completed = new CompletedRun();
-        new ScenarioRun(ScenarioReader.read("test.yaml", text), seed, CliStyle.MODERN, completed.recorder)
+        new ScenarioRun(ScenarioReader.read("test.yaml", yaml), seed, CliStyle.MODERN, completed.recorder)
                 .run(OptionalLong.empty());
         return completed;
     }

@@ -73,7 +73,7 @@ final class DeterminismTest {
 
     @Test
     void runIsIndependentOfLocaleCharsetTimeZoneAndHashCodes() throws IOException, InterruptedException {
-        String other = runInNewJvm(
+        String otherJvmFingerprint = runInNewJvm(
                 FILE,
                 "-Duser.language=tr",
                 "-Duser.country=TR",
@@ -82,20 +82,20 @@ final class DeterminismTest {
                 "-XX:+UnlockExperimentalVMOptions",
                 "-XX:hashCode=2",
                 "-XX:TieredStopAtLevel=1");
-        assertThat(other).isEqualTo(BASELINE);
+        assertThat(otherJvmFingerprint).isEqualTo(BASELINE);
     }
 
     @Tag("campaign")
     @ParameterizedTest
     @ValueSource(strings = {FILE, "administration-supercluster.yaml"})
     void anotherJvmProducesSameRun(String file) throws IOException, InterruptedException {
-        String other = runInNewJvm(
+        String otherJvmFingerprint = runInNewJvm(
                 file,
                 "-da",
                 "-Duser.language=ar",
                 "-Duser.country=EG",
                 "-XX:+UseParallelGC",
                 "-XX:TieredStopAtLevel=1");
-        assertThat(other).isEqualTo(runInThisJvm(file, SEED));
+        assertThat(otherJvmFingerprint).isEqualTo(runInThisJvm(file, SEED));
     }
 }

@@ -15,7 +15,7 @@ import wavetank.sim.scenario.file.ScenarioReader;
 
 /** Tests scenarios whose timeline entries fail, either unintentionally or as expected. */
 final class FailingStepsTest {
-    private static final String HEAD =
+    private static final String SCENARIO_HEADER =
             """
             scenario: failing steps
             clusters: [{name: C1, servers: 3}]
@@ -28,7 +28,7 @@ final class FailingStepsTest {
     private final RecordingOutput recorder = new RecordingOutput();
 
     private RunResult.Verdict run(String timeline) {
-        Scenario scenario = ScenarioReader.read("failing.yaml", HEAD + timeline);
+        Scenario scenario = ScenarioReader.read("failing.yaml", SCENARIO_HEADER + timeline);
         return new ScenarioRun(scenario, 1, CliStyle.MODERN, recorder)
                 .run(OptionalLong.empty())
                 .verdict();
@@ -81,7 +81,7 @@ final class FailingStepsTest {
     }
 
     @Test
-    void emptySelectorFailsRunWithoutCrashing() {
+    void selectorThatMatchesNoServerFailsRun() {
         assertThat(run("  - {kill: all}\n  - {kill: leader of ORDERS}\n")).isEqualTo(RunResult.Verdict.FAIL);
         assertThat(recorder.failures()).singleElement().asString().contains("no server matches");
     }
@@ -108,10 +108,10 @@ final class FailingStepsTest {
     }
 
     @Test
-    void exceededTimeIsPrintedAsDuration() {
+    void unmetLatencyExpectationIsPrintedAsDuration() {
         Scenario scenario = ScenarioReader.read(
                 "slow.yaml",
-                HEAD.replace("timeline:", "expect: ['max publish latency: <= 1us']")
+                SCENARIO_HEADER.replace("timeline:", "expect: ['max publish latency: <= 1us']")
                         + "workload: [{publish: {to: orders.new, rate: 5/s}}]\n");
         RunResult result = new ScenarioRun(scenario, 1, CliStyle.MODERN, recorder).run(OptionalLong.empty());
         assertThat(recorder.failures())
@@ -146,7 +146,7 @@ final class FailingStepsTest {
 
     /** The stream restarts at sequence 1, which is correct for memory storage and not a violation. */
     @Test
-    void memoryStreamIsLostWhenItsServerStops() {
+    void losingMemoryStreamWithItsServerIsNotAViolation() {
         CompletedRun outcome = CompletedRun.run(
                 """
                 scenario: a single-replica memory stream
@@ -163,7 +163,7 @@ final class FailingStepsTest {
     @Test
     void conditionStillPendingAtStopTimeDoesNotFail() {
         Scenario scenario =
-                ScenarioReader.read("failing.yaml", HEAD + "  - {when: ORDERS has no leader, within: 2s}\n");
+                ScenarioReader.read("failing.yaml", SCENARIO_HEADER + "  - {when: ORDERS has no leader, within: 2s}\n");
         ScenarioRun run = new ScenarioRun(scenario, 1, CliStyle.MODERN, recorder);
         run.run(OptionalLong.of(1_999_999));
         assertThat(recorder.failures()).isEmpty();

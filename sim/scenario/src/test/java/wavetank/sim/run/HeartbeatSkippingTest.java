@@ -30,7 +30,7 @@ final class HeartbeatSkippingTest {
 
     private static final int MIN_SCENARIOS = 10;
 
-    private static final String MOSTLY_IDLE = ClusterFixture.FIVE_WITH_ORDERS
+    private static final String MOSTLY_IDLE_SCENARIO = ClusterFixture.FIVE_SERVERS_WITH_ORDERS
             + """
             timeline:
               - {at: 10m, kill: leader of ORDERS}
@@ -51,47 +51,48 @@ final class HeartbeatSkippingTest {
         return output.toString();
     }
 
-    private static void compare(Scenario scenario, long seed) {
-        String skipped = outputOf(scenario, seed, run -> {});
-        String all = outputOf(scenario, seed, run -> run.cluster().skipHeartbeats(false));
-        assertThat(skipped).isEqualTo(all);
+    private static void assertSkippingDoesNotChangeOutput(Scenario scenario, long seed) {
+        String outputWithSkipping = outputOf(scenario, seed, run -> {});
+        String outputWithoutSkipping =
+                outputOf(scenario, seed, run -> run.cluster().skipHeartbeats(false));
+        assertThat(outputWithSkipping).isEqualTo(outputWithoutSkipping);
     }
 
     @Test
     void idleHourOutputIsUnchanged() {
-        compare(ScenarioReader.read("quiet.yaml", MOSTLY_IDLE), 7);
+        assertSkippingDoesNotChangeOutput(ScenarioReader.read("quiet.yaml", MOSTLY_IDLE_SCENARIO), 7);
     }
 
     @Test
     void traceIncludesSkippedHeartbeats() {
-        Scenario scenario = ScenarioReader.read("quiet.yaml", MOSTLY_IDLE);
+        Scenario scenario = ScenarioReader.read("quiet.yaml", MOSTLY_IDLE_SCENARIO);
         StringBuilder trace = new StringBuilder();
-        StringBuilder expanded = new StringBuilder();
-        String untraced = outputOf(scenario, 7, run -> {});
-        assertThat(outputOf(scenario, 7, run -> run.trace(trace::append))).isEqualTo(untraced);
+        StringBuilder traceWithoutSkipping = new StringBuilder();
+        String untracedOutput = outputOf(scenario, 7, run -> {});
+        assertThat(outputOf(scenario, 7, run -> run.trace(trace::append))).isEqualTo(untracedOutput);
         outputOf(scenario, 7, run -> {
             run.cluster().skipHeartbeats(false);
-            run.trace(expanded::append);
+            run.trace(traceWithoutSkipping::append);
         });
-        assertThat(trace.toString().equals(expanded.toString())).isTrue();
+        assertThat(trace.toString().equals(traceWithoutSkipping.toString())).isTrue();
         assertThat(trace.length()).isGreaterThan((int) (HOUR / 1_000_000));
     }
 
     @Test
     void administrationScenarioOutputIsUnchanged() {
-        compare(RunResources.scenario("administration.yaml"), 7);
+        assertSkippingDoesNotChangeOutput(RunResources.scenario("administration.yaml"), 7);
     }
 
     @Tag("campaign")
     @ParameterizedTest
     @MethodSource("scenarios")
     void scenarioOutputIsUnchanged(Path file) throws IOException {
-        compare(ScenarioReader.read(file.toString(), Files.readString(file)), 1);
+        assertSkippingDoesNotChangeOutput(ScenarioReader.read(file.toString(), Files.readString(file)), 1);
     }
 
     /** Returns a sample of the supported JetStream, Raft, benchmark and example scenarios. */
     static Stream<Path> scenarios() throws IOException {
-        List<Path> all = new ArrayList<>();
+        List<Path> scenarioFiles = new ArrayList<>();
         for (Path directory : List.of(
                 Path.of("scenarios", "jetstream"),
                 Path.of("scenarios", "raft"),
@@ -101,12 +102,12 @@ final class HeartbeatSkippingTest {
                 files.filter(f -> f.toString().endsWith(".yaml"))
                         .sorted()
                         .filter(HeartbeatSkippingTest::isSupported)
-                        .forEach(all::add);
+                        .forEach(scenarioFiles::add);
             }
         }
-        List<Path> sampled = IntStream.range(0, all.size())
+        List<Path> sampled = IntStream.range(0, scenarioFiles.size())
                 .filter(i -> i % SAMPLE_INTERVAL == 0)
-                .mapToObj(all::get)
+                .mapToObj(scenarioFiles::get)
                 .toList();
         assertThat(sampled).hasSizeGreaterThan(MIN_SCENARIOS);
         return sampled.stream();

@@ -20,7 +20,7 @@ public final class RecordingOutput implements RunOutput {
     private final List<String> failures = new ArrayList<>();
     private final List<Anomaly> anomalies = new ArrayList<>();
     private final List<String> clusterEvents = new ArrayList<>();
-    private final StringBuilder printed = new StringBuilder();
+    private final StringBuilder currentCommandOutput = new StringBuilder();
     private final StringBuilder backgroundOutput = new StringBuilder();
 
     public List<ExecutedCommand> commands() {
@@ -55,12 +55,12 @@ public final class RecordingOutput implements RunOutput {
 
     @Override
     public void onEntry(long time, String line) {
-        printed.setLength(0);
+        currentCommandOutput.setLength(0);
     }
 
     @Override
     public void onCommandOutput(String text) {
-        printed.append(text);
+        currentCommandOutput.append(text);
     }
 
     @Override
@@ -80,8 +80,8 @@ public final class RecordingOutput implements RunOutput {
 
     @Override
     public void onCommandFinished(long time, String line, int exit, String stdout, String stderr) {
-        commands.add(new ExecutedCommand(time, line, exit, printed.toString()));
-        printed.setLength(0);
+        commands.add(new ExecutedCommand(time, line, exit, currentCommandOutput.toString()));
+        currentCommandOutput.setLength(0);
     }
 
     @Override

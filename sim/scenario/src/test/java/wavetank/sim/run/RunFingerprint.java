@@ -10,20 +10,20 @@ import wavetank.sim.run.output.TextOutput;
 import wavetank.sim.scenario.Scenario;
 
 /** The complete output of a run and a digest of its trace. */
-record RunFingerprint(String output, String trace) {
+record RunFingerprint(String output, String traceDigest) {
     static RunFingerprint of(Scenario scenario, long seed, CliStyle style) {
         StringBuilder output = new StringBuilder();
-        MessageDigest trace = sha256();
+        MessageDigest traceDigest = sha256();
         ScenarioRun run =
                 new ScenarioRun(scenario, seed, style, new TextOutput(scenario, "test", style, false, output::append));
-        run.trace(lines -> trace.update(lines.getBytes(StandardCharsets.UTF_8)));
+        run.trace(lines -> traceDigest.update(lines.getBytes(StandardCharsets.UTF_8)));
         run.run(OptionalLong.empty());
-        return new RunFingerprint(output.toString(), HexFormat.of().formatHex(trace.digest()));
+        return new RunFingerprint(output.toString(), HexFormat.of().formatHex(traceDigest.digest()));
     }
 
     /** Returns the trace digest followed by the output. */
     String text() {
-        return "trace " + trace + "\n" + output;
+        return "trace " + traceDigest + "\n" + output;
     }
 
     private static MessageDigest sha256() {

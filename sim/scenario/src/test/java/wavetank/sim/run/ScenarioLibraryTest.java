@@ -55,13 +55,13 @@ final class ScenarioLibraryTest {
     @Test
     void indexListsExactlyTheScenarioFiles() throws IOException {
         String index = Files.readString(LIBRARY.resolve("README.md"));
-        List<String> named = Pattern.compile("\\]\\(([^)]+\\.yaml)\\)")
+        List<String> listedFiles = Pattern.compile("\\]\\(([^)]+\\.yaml)\\)")
                 .matcher(index)
                 .results()
                 .map(m -> m.group(1))
                 .filter(f -> !TESTED_SEPARATELY.contains(f))
                 .sorted()
                 .toList();
-        assertThat(named).isEqualTo(files());
+        assertThat(listedFiles).isEqualTo(files());
     }
 }

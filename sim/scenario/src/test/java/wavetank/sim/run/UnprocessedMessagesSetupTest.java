@@ -10,7 +10,7 @@ import wavetank.sim.scenario.ScenarioException;
 
 /** Tests the {@code unprocessed} key, which sets a consumer's initial position. */
 final class UnprocessedMessagesSetupTest {
-    private static CompletedRun run(int replicas, String consumer) {
+    private static CompletedRun run(int replicas, String consumerFields) {
         return CompletedRun.run(
                 """
                 scenario: a consumer in the middle of its stream
@@ -21,19 +21,19 @@ final class UnprocessedMessagesSetupTest {
                   - {at: 1s, show: nats consumer info ORDERS W}
                   - {show: nats consumer next ORDERS W --count 1}
                 """
-                        .formatted(replicas, consumer));
+                        .formatted(replicas, consumerFields));
     }
 
     @ParameterizedTest
     @CsvSource({"1, 3", "3, 3", "3, 10", "3, 0"})
     void consumerStartsWithRequestedUnprocessedCount(int replicas, int unprocessed) {
         CompletedRun outcome = run(replicas, "unprocessed: " + unprocessed);
-        String info = "nats consumer info ORDERS W";
-        assertThat(outcome.lines(info, "Unprocessed Messages:"))
+        String infoCommand = "nats consumer info ORDERS W";
+        assertThat(outcome.lines(infoCommand, "Unprocessed Messages:"))
                 .singleElement()
                 .asString()
                 .contains("Messages: " + unprocessed);
-        assertThat(outcome.lines(info, "Acknowledgment Floor:"))
+        assertThat(outcome.lines(infoCommand, "Acknowledgment Floor:"))
                 .singleElement()
                 .asString()
                 .contains("Stream sequence: " + (10 - unprocessed));

@@ -98,10 +98,10 @@ public final class ImpairedLinkSender {
      * failure.
      */
     private void scheduleRetransmission(Link link, long previousAttempt, long timeout, int attempt) {
-        int connection = link.connection();
+        int connection = link.connectionNumber();
         long at = previousAttempt + timeout;
         loop.at(at, () -> {
-            if (link.connection() != connection) {
+            if (link.connectionNumber() != connection) {
                 return;
             }
             long sendNumber = link.nextSendNumber();

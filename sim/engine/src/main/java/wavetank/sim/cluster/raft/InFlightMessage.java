@@ -31,7 +31,7 @@ final class InFlightMessage extends Message {
         group = target.group.id;
         from = target.from;
         to = target.to;
-        connection = target.link.connection();
+        connection = target.link.connectionNumber();
     }
 
     boolean isOnLink() {
@@ -40,7 +40,7 @@ final class InFlightMessage extends Message {
 
     /** Returns whether the connection that carries the message has been closed. */
     boolean isConnectionClosed() {
-        return isOnLink() && connection != channel.link.connection();
+        return isOnLink() && connection != channel.link.connectionNumber();
     }
 
     /** Copies the content, arrival time and channel of another message. */

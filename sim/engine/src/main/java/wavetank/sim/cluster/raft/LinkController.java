@@ -35,7 +35,7 @@ public final class LinkController {
                 runtime.allGroups().get(i).onReconnect(a, b);
             }
         }
-        links.connect(a, b, up);
+        links.setConnected(a, b, up);
     }
 
     /**
@@ -76,7 +76,7 @@ public final class LinkController {
 
     /** Holds a message until the link reopens. */
     public void hold(Link link, Event event) {
-        long openAt = link.nextAttempt(runtime.now());
+        long openAt = link.nextDeliveryAttemptTime(runtime.now());
         if (openAt == Micros.NEVER) {
             link.stall(event);
         } else {

@@ -66,7 +66,7 @@ public final class ServerTransport {
 
     /** Returns the number of the current connection from one server to another. */
     public int connection(int from, int to) {
-        return links.link(from, to).connection();
+        return links.link(from, to).connectionNumber();
     }
 
     /** Returns whether this connection from {@code remote} to {@code local} is still open. */
@@ -203,7 +203,7 @@ public final class ServerTransport {
         long delay = useMinLatency ? link.latency().min() : link.latency().sample(bits);
         long at = Math.max(now + delay, lastArrival[link.number()]) + processingTime;
         lastArrival[link.number()] = at;
-        int connection = link.connection();
+        int connection = link.connectionNumber();
         if (link.isUnimpaired(now) || !runtime.isOrderedDelivery()) {
             loop.at(at, () -> onLinkArrival(link, connection, to, delivery));
         } else {
@@ -214,7 +214,7 @@ public final class ServerTransport {
     }
 
     private void onLinkArrival(Link link, int connection, int to, Runnable delivery) {
-        if (connection != link.connection()) {
+        if (connection != link.connectionNumber()) {
             return;
         }
         if (link.isBlocked(loop.now())) {

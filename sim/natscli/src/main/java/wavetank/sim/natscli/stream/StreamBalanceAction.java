@@ -20,15 +20,15 @@ final class StreamBalanceAction {
         if (streams.isEmpty()) {
             return 0;
         }
-        int moved;
+        int movedLeaders;
         try {
             api.accountInfo();
             List<LeaderBalancer.Entity> entities = entities(streams);
-            moved = new LeaderBalancer(session, "stream", api::stepDownStream).balance(entities);
+            movedLeaders = new LeaderBalancer(session, "stream", api::stepDownStream).balance(entities);
         } catch (CommandException e) {
             throw CommandException.of("failed to balance streams: " + e.message());
         }
-        session.printLine("Balanced " + moved + " streams.");
+        session.printLine("Balanced " + movedLeaders + " streams.");
         return 0;
     }
 

@@ -86,8 +86,8 @@ public final class StreamClusterActions {
     private static StreamInfo awaitLeader(
             CliSession session, JsmClient api, String name, String leader, StreamInfo before) throws CommandException {
         StreamInfo[] latest = {before};
-        LeaderPoller poll = new LeaderPoller(session);
-        poll.pollUntil(MAX_POLLS, describeStream(session, name) + " did not elect a new leader in time", () -> {
+        LeaderPoller poller = new LeaderPoller(session);
+        poller.pollUntil(MAX_POLLS, describeStream(session, name) + " did not elect a new leader in time", () -> {
             try {
                 latest[0] = api.refreshStreamInfo(name);
             } catch (CommandException e) {

@@ -305,7 +305,9 @@ public final class StreamCommands {
                 .flags(filterFlags(
                         "Balance",
                         "Filters streams by those with interest matching a subject or wildcard and balances them"))
-                .flags(invert(), CliFlag.string("expression", "Balance matching streams using an expression language"))
+                .flags(
+                        invertFlag(),
+                        CliFlag.string("expression", "Balance matching streams using an expression language"))
                 .action(StreamBalanceAction::run);
     }
 
@@ -316,14 +318,14 @@ public final class StreamCommands {
                 .flags(filterFlags("Display", "Filters streams by those with interest matching a subject or wildcard"))
                 .flags(
                         CliFlag.bool("names", "Show just the stream names").withShortName('n'),
-                        invert(),
+                        invertFlag(),
                         CliFlag.string("expression", "Match streams using an expression language"),
                         CliFlag.of(
                                 ValueType.INT, "api-level", "Match streams that support at least the given api level"))
                 .action(StreamSearchActions::find);
     }
 
-    private static CliFlag invert() {
+    private static CliFlag invertFlag() {
         return CliFlag.negatable("invert", "Invert the check - before becomes after, with becomes without");
     }
 
@@ -331,9 +333,9 @@ public final class StreamCommands {
      * Returns the flags that filter streams.
      *
      * @param verb first word of each help text
-     * @param subject help text of {@code --subject}
+     * @param subjectHelp help text of {@code --subject}
      */
-    private static List<CliFlag> filterFlags(String verb, String subject) {
+    private static List<CliFlag> filterFlags(String verb, String subjectHelp) {
         return List.of(
                 CliFlag.string("server-name", verb + " streams present on a regular expression matched server"),
                 CliFlag.string("cluster", verb + " streams present on a regular expression matched cluster"),
@@ -345,7 +347,7 @@ public final class StreamCommands {
                 CliFlag.of(ValueType.INT, "consumers", verb + " streams with fewer consumers than threshold")
                         .withDefault("-1")
                         .withPlaceholder("THRESHOLD"),
-                CliFlag.string("subject", subject),
+                CliFlag.string("subject", subjectHelp),
                 CliFlag.of(ValueType.INT, "replicas", verb + " streams with fewer or equal replicas than the value"),
                 CliFlag.bool("sourced", verb + " that sources data from other streams"),
                 CliFlag.bool("mirrored", verb + " that mirrors data from other streams"),

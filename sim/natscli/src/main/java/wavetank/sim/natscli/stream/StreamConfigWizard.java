@@ -30,19 +30,19 @@ import wavetank.sim.natscli.prompt.Prompter;
  */
 final class StreamConfigWizard {
     private static final long TWO_MINUTES_NANOS = 120_000_000_000L;
-    private static final long DEFAULT_REQUIRED_BYTES = 256L << 20;
+    private static final long DEFAULT_MAX_BYTES_IF_REQUIRED = 256L << 20;
     private static final String UNLIMITED = "-1";
 
     private final CliSession session;
     private final ParsedArgs args;
-    private final boolean defaults;
+    private final boolean acceptDefaults;
     private final boolean maxBytesRequired;
     private final StreamConfigBuilder config = StreamConfig.builder();
 
     private StreamConfigWizard(CliSession session, boolean maxBytesRequired) {
         this.session = session;
         this.args = session.args();
-        this.defaults = args.isTrue("defaults");
+        this.acceptDefaults = args.isTrue("defaults");
         this.maxBytesRequired = maxBytesRequired;
     }
 
@@ -131,7 +131,7 @@ final class StreamConfigWizard {
     private void promptReplicas(String question) throws CommandException {
         long replicas = args.number("replicas");
         if (replicas == 0) {
-            replicas = defaults ? 1 : NumberPrompts.promptNumber(session, question, "1", PromptHelp.REPLICAS);
+            replicas = acceptDefaults ? 1 : NumberPrompts.promptNumber(session, question, "1", PromptHelp.REPLICAS);
         }
         if (replicas <= 0) {
             throw CommandException.fatal("replicas should be >= 1");
@@ -171,7 +171,7 @@ final class StreamConfigWizard {
 
     private String flagOrDefault(String flag, String defaultValue) {
         String choice = args.string(flag);
-        return choice.isEmpty() && defaults ? defaultValue : choice;
+        return choice.isEmpty() && acceptDefaults ? defaultValue : choice;
     }
 
     private long promptLimit(String flag, String question, String help) throws CommandException {
@@ -179,7 +179,7 @@ final class StreamConfigWizard {
         if (flagValue != 0) {
             return flagValue;
         }
-        long entered = defaults ? -1 : NumberPrompts.promptNumber(session, question, UNLIMITED, help);
+        long entered = acceptDefaults ? -1 : NumberPrompts.promptNumber(session, question, UNLIMITED, help);
         return entered <= 0 ? -1 : entered;
     }
 
@@ -190,7 +190,7 @@ final class StreamConfigWizard {
                         ? args.number("max-msgs-per-subject")
                         : promptLimit(
                                 "max-msgs-per-subject", "Per Subject Messages Limit", PromptHelp.MAX_PER_SUBJECT));
-        if (config.subjects().isEmpty() && defaults && config.maxMsgsPerSubject() == 0) {
+        if (config.subjects().isEmpty() && acceptDefaults && config.maxMsgsPerSubject() == 0) {
             config.maxMsgsPerSubject(-1);
         }
     }
@@ -199,12 +199,12 @@ final class StreamConfigWizard {
         if (flagValue != 0) {
             return flagValue;
         }
-        if (defaults) {
-            return maxBytesRequired ? DEFAULT_REQUIRED_BYTES : -1;
+        if (acceptDefaults) {
+            return maxBytesRequired ? DEFAULT_MAX_BYTES_IF_REQUIRED : -1;
         }
-        String required = maxBytesRequired ? "MaxBytes is required per Account Settings" : "";
-        long entered =
-                NumberPrompts.promptBytes(session, question, maxBytesRequired ? "256MB" : UNLIMITED, help, required);
+        String requiredMessage = maxBytesRequired ? "MaxBytes is required per Account Settings" : "";
+        long entered = NumberPrompts.promptBytes(
+                session, question, maxBytesRequired ? "256MB" : UNLIMITED, help, requiredMessage);
         return entered <= 0 ? -1 : entered;
     }
 
@@ -219,7 +219,9 @@ final class StreamConfigWizard {
     private int promptMaxMessageSize(long flagValue, String question) throws CommandException {
         long size = flagValue;
         if (size == 0) {
-            size = defaults ? -1 : NumberPrompts.promptBytes(session, question, UNLIMITED, PromptHelp.MAX_MSG_SIZE, "");
+            size = acceptDefaults
+                    ? -1
+                    : NumberPrompts.promptBytes(session, question, UNLIMITED, PromptHelp.MAX_MSG_SIZE, "");
         }
         if (size > Integer.MAX_VALUE) {
             throw CommandException.fatal("max value size " + Humanize.commas(size) + " is too big maximum is "
@@ -241,7 +243,7 @@ final class StreamConfigWizard {
     private void promptDuplicateWindow(String defaultValue) throws CommandException {
         String window = args.string("dupe-window");
         if (window.isEmpty() && args.string("mirror").isEmpty()) {
-            window = defaults
+            window = acceptDefaults
                     ? goDuration(defaultDuplicateWindow())
                     : session.prompt(new Prompter.Input(
                             "Duplicate tracking time window", PromptHelp.DUPE_WINDOW, defaultValue, false));
@@ -253,7 +255,7 @@ final class StreamConfigWizard {
         config.allowRollup(args.isTrue("allow-rollup"));
         config.denyDelete(args.isTrue("deny-delete"));
         config.denyPurge(args.isTrue("deny-purge"));
-        if (defaults) {
+        if (acceptDefaults) {
             return;
         }
         if (!args.isExplicit("allow-rollup")) {
@@ -319,10 +321,10 @@ final class StreamConfigWizard {
         static SubjectMappings parse(ParsedArgs args) throws CommandException {
             String source = args.string("republish-source");
             String destination = args.string("republish-destination");
-            boolean headers = args.isTrue("republish-headers");
-            String hint = headers ? " when using --headers-only" : "";
-            boolean both = !source.isEmpty() && !destination.isEmpty();
-            if (source.isEmpty() != destination.isEmpty() || (headers && !both)) {
+            boolean headersOnly = args.isTrue("republish-headers");
+            String hint = headersOnly ? " when using --headers-only" : "";
+            boolean hasRepublish = !source.isEmpty() && !destination.isEmpty();
+            if (source.isEmpty() != destination.isEmpty() || (headersOnly && !hasRepublish)) {
                 throw CommandException.fatal("must specify both --republish-source and --republish-destination" + hint);
             }
             String from = args.string("transform-source");
@@ -331,7 +333,7 @@ final class StreamConfigWizard {
                 throw CommandException.fatal("must specify both --transform-source and --transform-destination" + hint);
             }
             return new SubjectMappings(
-                    both ? new Republish(source, destination, headers) : null,
+                    hasRepublish ? new Republish(source, destination, headersOnly) : null,
                     from.isEmpty() ? null : new SubjectTransform(from, to));
         }
     }

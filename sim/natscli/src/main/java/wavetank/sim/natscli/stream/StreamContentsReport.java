@@ -37,13 +37,13 @@ final class StreamContentsReport {
 
     /** Renders the table and a blank line. Short subjects are laid out in several columns. */
     static String renderSubjects(String stream, List<Map.Entry<String, Long>> subjects, ReportContext context) {
-        int longest = 0;
+        int maxSubjectLength = 0;
         long maxCount = 0;
         for (Map.Entry<String, Long> subject : subjects) {
-            longest = Math.max(longest, subject.getKey().length());
+            maxSubjectLength = Math.max(maxSubjectLength, subject.getKey().length());
             maxCount = Math.max(maxCount, subject.getValue());
         }
-        int width = longest + Humanize.commas(maxCount).length();
+        int width = maxSubjectLength + Humanize.commas(maxCount).length();
         int columns = width < THREE_COLUMN_LIMIT ? 3 : width < TWO_COLUMN_LIMIT ? 2 : 1;
         List<String> header = new ArrayList<>();
         for (int i = 0; i < columns; i++) {

@@ -136,16 +136,16 @@ final class StreamEditAction {
         config.maxConsumers((int) flagOrCurrent(args.number("max-consumers"), -1, config.maxConsumers()));
         config.numReplicas((int) flagOrCurrent(args.number("replicas"), 0, config.numReplicas()));
         config.maxAgeNanos(
-                durationOrDefault(args.string("max-age"), "invalid maximum age limit format", config.maxAgeNanos()));
-        config.duplicateWindowNanos(durationOrDefault(
+                durationOrCurrent(args.string("max-age"), "invalid maximum age limit format", config.maxAgeNanos()));
+        config.duplicateWindowNanos(durationOrCurrent(
                 args.string("dupe-window"), "invalid duplicate window", config.duplicateWindowNanos()));
     }
 
-    private static long flagOrCurrent(long flagValue, long unset, long old) {
-        return flagValue == unset ? old : flagValue;
+    private static long flagOrCurrent(long flagValue, long unsetValue, long old) {
+        return flagValue == unsetValue ? old : flagValue;
     }
 
-    private static long durationOrDefault(String flagValue, String context, long old) throws CommandException {
+    private static long durationOrCurrent(String flagValue, String context, long old) throws CommandException {
         if (flagValue.isEmpty()) {
             return old;
         }

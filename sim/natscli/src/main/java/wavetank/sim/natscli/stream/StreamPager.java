@@ -35,7 +35,7 @@ final class StreamPager {
      * Maximum wait for the next message of a page. It can be short, because a status message immediately follows the
      * last one.
      */
-    private static final long QUIET_MICROS = SECOND_MICROS / 10;
+    private static final long NEXT_MESSAGE_TIMEOUT_MICROS = SECOND_MICROS / 10;
 
     private static final long NANOS_PER_SECOND = 1_000_000_000;
 
@@ -57,7 +57,7 @@ final class StreamPager {
     }
 
     private int run() throws CommandException {
-        int size = pageSize();
+        int pageSize = pageSize();
         AssetSelector.SelectedStream selected =
                 new AssetSelector(session, api, false).selectStream(args.argument("stream"));
         StreamInfo stream = StreamInfoActions.loadInfo(api, selected, "");
@@ -67,9 +67,9 @@ final class StreamPager {
         ConsumerConfig config = consumerConfig();
         api.createConsumer(selected.name(), config);
         try {
-            boolean more = true;
-            while (more) {
-                more = showPage(selected.name(), config.name(), size);
+            boolean wantsNextPage = true;
+            while (wantsNextPage) {
+                wantsNextPage = showPage(selected.name(), config.name(), pageSize);
             }
         } finally {
             deleteConsumerQuietly(selected.name(), config.name());
@@ -87,11 +87,11 @@ final class StreamPager {
     }
 
     private int pageSize() throws CommandException {
-        long requested = args.argument("size").isEmpty() ? DEFAULT_PAGE_SIZE : args.numberArgument("size");
-        if (requested > MAX_PAGE_SIZE) {
+        long requestedSize = args.argument("size").isEmpty() ? DEFAULT_PAGE_SIZE : args.numberArgument("size");
+        if (requestedSize > MAX_PAGE_SIZE) {
             session.log("Page size is limited to 25, setting to 25...");
         }
-        return (int) Math.min(requested, MAX_PAGE_SIZE);
+        return (int) Math.min(requestedSize, MAX_PAGE_SIZE);
     }
 
     private ConsumerConfig consumerConfig() throws CommandException {
@@ -118,24 +118,24 @@ final class StreamPager {
     }
 
     /** Prints one page and returns whether the user wants another. */
-    private boolean showPage(String stream, String consumer, int size) throws CommandException {
-        Payload body = RequestWriter.write(new ApiRequest.Next(size, 0, true, 0, 0));
+    private boolean showPage(String stream, String consumer, int pageSize) throws CommandException {
+        Payload body = RequestWriter.write(new ApiRequest.Next(pageSize, 0, true, 0, 0));
         String subject = api.apiSubject("CONSUMER.MSG.NEXT." + stream + "." + consumer);
         List<CliConnection.Message> page = session.connection()
                 .requestMany(
                         subject,
                         Headers.NONE,
                         body,
-                        new CliConnection.GatherLimits(size, 5 * SECOND_MICROS, QUIET_MICROS));
-        int shown = 0;
+                        new CliConnection.GatherLimits(pageSize, 5 * SECOND_MICROS, NEXT_MESSAGE_TIMEOUT_MICROS));
+        int shownCount = 0;
         for (CliConnection.Message message : page) {
             if (message.headers().get("Status").isEmpty()) {
                 session.connection().publish(message.reply(), Headers.NONE, Payload.of("+ACK"));
                 show(message);
-                shown++;
+                shownCount++;
             }
         }
-        if (shown < size) {
+        if (shownCount < pageSize) {
             session.log("Reached apparent end of data");
             return false;
         }

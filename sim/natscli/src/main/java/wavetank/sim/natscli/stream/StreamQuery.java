@@ -47,13 +47,13 @@ final class StreamQuery {
         filter.add(s ->
                 args.isTrue("all") || !AssetNames.isInternalStream(s.config().name()));
         if (!args.string("server-name").isEmpty()) {
-            Pattern name = FilterFlags.parsePattern(args, "server-name");
-            filter.addInvertible(s -> serversOf(s).stream().anyMatch(name.asPredicate()));
+            Pattern pattern = FilterFlags.parsePattern(args, "server-name");
+            filter.addInvertible(s -> serversOf(s).stream().anyMatch(pattern.asPredicate()));
         }
         if (!args.string("cluster").isEmpty()) {
-            Pattern name = FilterFlags.parsePattern(args, "cluster");
-            filter.addInvertible(
-                    s -> s.cluster() != null && name.matcher(s.cluster().name()).find());
+            Pattern pattern = FilterFlags.parsePattern(args, "cluster");
+            filter.addInvertible(s ->
+                    s.cluster() != null && pattern.matcher(s.cluster().name()).find());
         }
         if (args.isTrue("empty")) {
             filter.addInvertible(s -> s.state().messages() == 0);
@@ -95,12 +95,12 @@ final class StreamQuery {
         if (args.string("idle").isEmpty()) {
             return true;
         }
-        Instant since = filter.now.minusNanos(FilterFlags.parseDuration(args, "idle"));
-        boolean idle = stream.state().lastTs().isBefore(since);
+        Instant idleCutoff = filter.now.minusNanos(FilterFlags.parseDuration(args, "idle"));
+        boolean idle = stream.state().lastTs().isBefore(idleCutoff);
         if (idle && stream.state().consumerCount() > 0) {
             for (ConsumerInfo consumer :
                     api.listConsumers(stream.config().name()).consumers()) {
-                idle &= consumer.delivered().lastActive().isBefore(since);
+                idle &= consumer.delivered().lastActive().isBefore(idleCutoff);
             }
         }
         return idle != filter.invert;

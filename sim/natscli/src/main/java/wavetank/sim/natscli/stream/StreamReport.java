@@ -193,13 +193,14 @@ public final class StreamReport {
         String name = stream.config().name();
         String storage = ApiValueFormatter.format(stream.config().storage());
         String placement = ApiValueFormatter.formatPlacement(stream.config());
-        Object consumers = count(stream.state().consumerCount());
-        Object messages = count(stream.state().messages());
+        Object consumers = formatCount(stream.state().consumerCount());
+        Object messages = formatCount(stream.state().messages());
         Object bytes = options.raw()
                 ? (Object) stream.state().bytes()
                 : Humanize.bytes(stream.state().bytes());
-        String lost = options.raw() ? rawLost(stream.state()) : ModernStreamInfoRenderer.formatLost(stream.state());
-        Object deleted = count(stream.state().numDeleted());
+        String lost =
+                options.raw() ? formatRawLost(stream.state()) : ModernStreamInfoRenderer.formatLost(stream.state());
+        Object deleted = formatCount(stream.state().numDeleted());
         String replicas = PeerListFormatter.render(stream.cluster(), style);
         String level = new AssetMetadata(stream.config().metadata()).requiredLevelOrZero();
         return switch (style) {
@@ -213,13 +214,13 @@ public final class StreamReport {
         };
     }
 
-    private static String rawLost(StreamState state) {
+    private static String formatRawLost(StreamState state) {
         return state.lost() == null || state.lost().msgs().isEmpty()
                 ? "0"
                 : state.lost().msgs().size() + " (" + state.lost().bytes() + ")";
     }
 
-    private Object count(long value) {
+    private Object formatCount(long value) {
         return options.raw() ? (Object) value : Humanize.commas(value);
     }
 
@@ -261,8 +262,8 @@ public final class StreamReport {
         String name = stream.config().name();
         ExternalStream external = source.external();
         String prefix = external == null ? "" : external.api();
-        Object active = active(source);
-        Object lag = count(source.lag());
+        Object active = formatActive(source);
+        Object lag = formatCount(source.lag());
         String error = source.error() == null ? "" : source.error().toString();
         return switch (style) {
             case DOCS, CLASSIC -> List.of(name, kind, source.name(), active, lag, error);
@@ -273,21 +274,21 @@ public final class StreamReport {
                         kind,
                         prefix,
                         source.name(),
-                        kind.equals("Mirror") ? "" : filters(source),
+                        kind.equals("Mirror") ? "" : formatFilters(source),
                         active,
                         lag,
                         error);
         };
     }
 
-    private Object active(StreamSourceInfo source) {
+    private Object formatActive(StreamSourceInfo source) {
         return options.raw()
                 ? new TextTable.Cell(Humanize.goDuration(source.activeNanos()), true)
                 : Humanize.duration(style, source.activeNanos());
     }
 
     /** Formats the filters and transforms. As in the real CLI, a transform without a destination ends in "to ". */
-    private static String filters(StreamSourceInfo source) {
+    private static String formatFilters(StreamSourceInfo source) {
         List<String> filters = new ArrayList<>();
         if (!source.filterSubject().isEmpty()) {
             filters.add(source.filterSubject() + " untransformed");

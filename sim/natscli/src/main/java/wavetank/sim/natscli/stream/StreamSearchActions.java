@@ -21,26 +21,30 @@ import wavetank.sim.natscli.format.Humanize;
 
 /** Implementations of {@code stream find}, {@code stream subjects} and {@code stream gaps}. */
 final class StreamSearchActions {
-    private static final String ALL = ">";
+    private static final String ALL_SUBJECTS = ">";
 
     private StreamSearchActions() {}
 
     static int find(CliSession session) throws CommandException {
         ParsedArgs args = session.args();
         JsmClient api = session.jetStream();
-        long level = args.number("api-level");
-        List<StreamInfo> found = new StreamQuery(session, api)
+        long minApiLevel = args.number("api-level");
+        List<StreamInfo> matchingStreams = new StreamQuery(session, api)
                 .findMatching().stream()
                         .filter(stream ->
-                                AssetMetadata.requiredApiLevel(stream.config().metadata()) >= level)
+                                AssetMetadata.requiredApiLevel(stream.config().metadata()) >= minApiLevel)
                         .toList();
         if (args.isTrue("names")) {
-            List<String> names =
-                    found.stream().map(stream -> stream.config().name()).toList();
+            List<String> names = matchingStreams.stream()
+                    .map(stream -> stream.config().name())
+                    .toList();
             session.print(names.isEmpty() ? "\n" : StreamListReport.renderNames(names));
         } else {
             ApiResponse.StreamList list = new ApiResponse.StreamList(
-                    new Page(found.size(), 0, found.size()), found, List.of(), new TreeMap<>());
+                    new Page(matchingStreams.size(), 0, matchingStreams.size()),
+                    matchingStreams,
+                    List.of(),
+                    new TreeMap<>());
             session.print(StreamListReport.render(list, "", true, session.reportContext()));
         }
         return 0;
@@ -48,7 +52,7 @@ final class StreamSearchActions {
 
     static int subjects(CliSession session) throws CommandException {
         ParsedArgs args = session.args();
-        String filter = args.argument("filter").isEmpty() ? ALL : args.argument("filter");
+        String filter = args.argument("filter").isEmpty() ? ALL_SUBJECTS : args.argument("filter");
         JsmClient api = session.jetStream();
         String stream = new AssetSelector(session, api, false)
                 .selectStream(args.argument("stream"))
@@ -85,9 +89,9 @@ final class StreamSearchActions {
         }
         List<StreamContentsReport.Gap> gaps = new ArrayList<>();
         for (long sequence : api.deletedMessages(stream)) {
-            StreamContentsReport.Gap last = gaps.isEmpty() ? null : gaps.get(gaps.size() - 1);
-            if (last != null && last.last() == sequence - 1) {
-                gaps.set(gaps.size() - 1, new StreamContentsReport.Gap(last.first(), sequence));
+            StreamContentsReport.Gap lastGap = gaps.isEmpty() ? null : gaps.get(gaps.size() - 1);
+            if (lastGap != null && lastGap.last() == sequence - 1) {
+                gaps.set(gaps.size() - 1, new StreamContentsReport.Gap(lastGap.first(), sequence));
             } else {
                 gaps.add(new StreamContentsReport.Gap(sequence, sequence));
             }

@@ -24,16 +24,17 @@ import wavetank.sim.natscli.prompt.Prompter;
  * {@code askSource}).
  */
 final class StreamSourceWizard {
-    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuu:MM:dd HH:mm:ss", Locale.ROOT);
+    private static final DateTimeFormatter TIME_FORMAT =
+            DateTimeFormatter.ofPattern("uuuu:MM:dd HH:mm:ss", Locale.ROOT);
 
     private final CliSession session;
     private final String stream;
-    private final boolean mirror;
+    private final boolean isMirror;
 
-    private StreamSourceWizard(CliSession session, String stream, boolean mirror) {
+    private StreamSourceWizard(CliSession session, String stream, boolean isMirror) {
         this.session = session;
         this.stream = stream;
-        this.mirror = mirror;
+        this.isMirror = isMirror;
     }
 
     static @Nullable StreamSource promptMirror(CliSession session) throws CommandException {
@@ -57,20 +58,20 @@ final class StreamSourceWizard {
         try {
             return promptAll();
         } catch (CommandException e) {
-            throw e.isFatal() ? e : e.withContext("Could not request " + (mirror ? "mirror" : "source") + " details");
+            throw e.isFatal() ? e : e.withContext("Could not request " + (isMirror ? "mirror" : "source") + " details");
         }
     }
 
     private StreamSource promptAll() throws CommandException {
         String quoted = GoText.quote(stream);
-        if (session.confirm("Configure a custom durable consumer" + (mirror ? "" : " for " + quoted), false)) {
+        if (session.confirm("Configure a custom durable consumer" + (isMirror ? "" : " for " + quoted), false)) {
             throw CommandException.of("custom durable consumers for mirrors and sources are not simulated");
         }
         StreamSource source = StreamSource.of(stream);
-        if (session.confirm("Adjust " + (mirror ? "mirror" : "source " + quoted) + " start", false)) {
+        if (session.confirm("Adjust " + (isMirror ? "mirror" : "source " + quoted) + " start", false)) {
             source = promptStart(source);
         }
-        if (session.confirm("Adjust " + (mirror ? "mirror" : "source " + quoted) + " filter and transform", false)) {
+        if (session.confirm("Adjust " + (isMirror ? "mirror" : "source " + quoted) + " filter and transform", false)) {
             source = new StreamSource(
                     stream, source.startSeq(), source.startTime(), "", promptTransforms(), source.external());
         }
@@ -80,18 +81,18 @@ final class StreamSourceWizard {
                 source.startTime(),
                 "",
                 source.subjectTransforms(),
-                promptExternal(mirror ? "mirror" : quoted));
+                promptExternal(isMirror ? "mirror" : quoted));
     }
 
     private StreamSource promptStart(StreamSource source) throws CommandException {
-        String prefix = mirror ? "Mirror" : stream + " Source";
+        String prefix = isMirror ? "Mirror" : stream + " Source";
         long seq = NumberPrompts.promptNumber(
                 session, prefix + " Start Sequence", "0", "Start mirroring at a specific sequence");
-        if (mirror && seq != 0) {
+        if (isMirror && seq != 0) {
             return new StreamSource(stream, seq, source.startTime(), "", List.of(), null);
         }
         String question =
-                mirror ? "Mirror Start Time (YYYY:MM:DD HH:MM:SS)" : prefix + " UTC Time Stamp (YYYY:MM:DD HH:MM:SS)";
+                isMirror ? "Mirror Start Time (YYYY:MM:DD HH:MM:SS)" : prefix + " UTC Time Stamp (YYYY:MM:DD HH:MM:SS)";
         String time =
                 session.prompt(new Prompter.Input(question, "Start replicating as a specific time stamp", "", false));
         if (time.isEmpty()) {
@@ -99,7 +100,7 @@ final class StreamSourceWizard {
         }
         try {
             return new StreamSource(
-                    stream, seq, LocalDateTime.parse(time, TIME).toInstant(ZoneOffset.UTC), "", List.of(), null);
+                    stream, seq, LocalDateTime.parse(time, TIME_FORMAT).toInstant(ZoneOffset.UTC), "", List.of(), null);
         } catch (DateTimeParseException e) {
             throw CommandException.fatal("invalid time format: parsing time " + GoText.quote(time)
                     + " as \"2006:01:02 15:04:05\": cannot parse " + GoText.quote(time) + " as \"2006\"");
@@ -108,7 +109,7 @@ final class StreamSourceWizard {
 
     private List<SubjectTransform> promptTransforms() throws CommandException {
         List<SubjectTransform> transforms = new ArrayList<>();
-        String question = "Filter " + (mirror ? "mirror" : "source") + " by subject (hit enter to finish)";
+        String question = "Filter " + (isMirror ? "mirror" : "source") + " by subject (hit enter to finish)";
         while (true) {
             String from = session.prompt(
                     new Prompter.Input(question, "Only replicate data matching this subject", "", false));
@@ -125,15 +126,15 @@ final class StreamSourceWizard {
     }
 
     private @Nullable ExternalStream promptExternal(String label) throws CommandException {
-        String prefix = mirror ? "" : stream + " Source ";
+        String prefix = isMirror ? "" : stream + " Source ";
         if (session.confirm("Import " + label + " from a different JetStream domain", false)) {
             String domain = session.prompt(new Prompter.Input(
-                    mirror ? "Foreign JetStream domain name" : prefix + "foreign JetStream domain name",
+                    isMirror ? "Foreign JetStream domain name" : prefix + "foreign JetStream domain name",
                     "The domain name from where to import the JetStream API",
                     "",
                     true));
             String delivery = session.prompt(new Prompter.Input(
-                    mirror ? "Delivery prefix" : prefix + "foreign JetStream domain delivery prefix",
+                    isMirror ? "Delivery prefix" : prefix + "foreign JetStream domain delivery prefix",
                     "Optional prefix of the delivery subject",
                     "",
                     false));
@@ -143,12 +144,12 @@ final class StreamSourceWizard {
             return null;
         }
         String api = session.prompt(new Prompter.Input(
-                mirror ? "Foreign account API prefix" : prefix + "foreign account API prefix",
+                isMirror ? "Foreign account API prefix" : prefix + "foreign account API prefix",
                 "The prefix where the foreign account JetStream API has been imported",
                 "",
                 true));
         String delivery = session.prompt(new Prompter.Input(
-                mirror ? "Foreign account delivery prefix" : prefix + "foreign account delivery prefix",
+                isMirror ? "Foreign account delivery prefix" : prefix + "foreign account delivery prefix",
                 "The prefix where the foreign account JetStream delivery subjects has been imported",
                 "",
                 true));

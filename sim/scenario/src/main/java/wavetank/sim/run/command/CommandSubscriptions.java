@@ -112,12 +112,12 @@ final class CommandSubscriptions implements ProtocolClient.Receiver {
         if (subscriptions.isEmpty()) {
             return;
         }
-        Optional<SimClient> next = dialer.get();
-        if (next.isEmpty()) {
+        Optional<SimClient> newClient = dialer.get();
+        if (newClient.isEmpty()) {
             cluster.loop().at(cluster.now() + RECONNECT_DELAY, this::reconnect);
             return;
         }
-        client = next.get();
+        client = newClient.get();
         client.setDisconnectListener(disconnected -> handleDisconnect());
         subscriber = null;
         subscriptions.forEach(this::subscribe);

@@ -26,12 +26,12 @@ public final class SimConnection implements CliConnection {
         final long sentAt;
         final List<Message> replies = new ArrayList<>();
         boolean sawNoResponders;
-        long lastAt;
+        long lastReplyAt;
 
         ReplyCollector(SimCluster cluster) {
             this.cluster = cluster;
             this.sentAt = cluster.now();
-            this.lastAt = sentAt;
+            this.lastReplyAt = sentAt;
         }
 
         @Override
@@ -51,7 +51,7 @@ public final class SimConnection implements CliConnection {
 
         private void add(Message reply) {
             replies.add(reply);
-            lastAt = cluster.now();
+            lastReplyAt = cluster.now();
         }
 
         @Override
@@ -133,33 +133,34 @@ public final class SimConnection implements CliConnection {
     }
 
     @Override
-    public List<Message> requestMany(String subject, Headers headers, Payload body, GatherLimits until) {
+    public List<Message> requestMany(String subject, Headers headers, Payload body, GatherLimits limits) {
         ReplyCollector collector = new ReplyCollector(cluster);
         long requestId = client.request(subject, headers, body, collector);
-        awaitReplies(until.timeoutMicros(), collector, until.expected(), until.quietMicros());
+        awaitReplies(limits.timeoutMicros(), collector, limits.expected(), limits.quietMicros());
         client.cancelRequest(requestId);
         return List.copyOf(collector.replies);
     }
 
-    private void awaitReplies(long timeoutMicros, ReplyCollector collector, int expected, long quietMicros) {
+    private void awaitReplies(long timeoutMicros, ReplyCollector collector, int expectedReplies, long quietMicros) {
         long deadline = cluster.now() + timeoutMicros;
-        while (cluster.now() < deadline && !isDone(collector, expected)) {
-            boolean quiet = quietMicros > 0 && !collector.replies.isEmpty();
-            long until = quiet ? Math.min(deadline, collector.lastAt + quietMicros) : deadline;
-            int before = collector.replies.size();
+        while (cluster.now() < deadline && !isDone(collector, expectedReplies)) {
+            boolean awaitsQuietPeriod = quietMicros > 0 && !collector.replies.isEmpty();
+            long until = awaitsQuietPeriod ? Math.min(deadline, collector.lastReplyAt + quietMicros) : deadline;
+            int previousReplyCount = collector.replies.size();
             boolean progressed = cluster.loop()
                     .runUntilAllowingSkips(
-                            until, () -> collector.replies.size() > before || isDone(collector, expected));
-            if (quiet && !progressed) {
+                            until,
+                            () -> collector.replies.size() > previousReplyCount || isDone(collector, expectedReplies));
+            if (awaitsQuietPeriod && !progressed) {
                 return;
             }
         }
     }
 
-    private boolean isDone(ReplyCollector collector, int expected) {
+    private boolean isDone(ReplyCollector collector, int expectedReplies) {
         return collector.sawNoResponders
                 || !client.isConnected()
-                || (expected > 0 && collector.replies.size() >= expected);
+                || (expectedReplies > 0 && collector.replies.size() >= expectedReplies);
     }
 
     @Override

@@ -39,13 +39,13 @@ public final class SimDialer implements Dialer {
 
     @Override
     public CliConnection dial(Target target) throws RefusedException {
-        SimServer server = find(target.servers()).orElseThrow(() -> new RefusedException(NO_SERVERS));
+        SimServer server = findServer(target.servers()).orElseThrow(() -> new RefusedException(NO_SERVERS));
         String account = cluster.accountOf(target.user(), target.password());
         if (account == null) {
             throw new RefusedException(UNAUTHORIZED);
         }
         SimConnection connection =
-                new SimConnection(cluster, connect(server, account, target), () -> find(target.servers())
+                new SimConnection(cluster, connect(server, account, target), () -> findServer(target.servers())
                         // clients learn of all servers, so they can reconnect to any of them
                         .or(() -> firstReachable(cluster))
                         .map(other -> connect(other, account, target)));
@@ -54,11 +54,11 @@ public final class SimDialer implements Dialer {
     }
 
     private SimClient connect(SimServer server, String account, Target target) {
-        return cluster.connect(server, account, target.user(), library(target.name()));
+        return cluster.connect(server, account, target.user(), clientLibrary(target.name()));
     }
 
     /** Returns the client information sent in CONNECT. The CLI's default name has no {@code v} on the wire. */
-    private static ClientLibrary library(String name) {
+    private static ClientLibrary clientLibrary(String name) {
         return new ClientLibrary(name.equals(DEFAULT_CLIENT_NAME) ? WIRE_CLIENT_NAME : name, "go", "1.51.0");
     }
 
@@ -85,12 +85,12 @@ public final class SimDialer implements Dialer {
         }
     }
 
-    private Optional<SimServer> find(String servers) {
+    private Optional<SimServer> findServer(String servers) {
         if (servers.isEmpty()) {
             return defaultServer.get();
         }
         for (String url : Splitter.on(',').split(servers)) {
-            Optional<SimServer> server = byUrl(url.strip());
+            Optional<SimServer> server = findByUrl(url.strip());
             if (server.isPresent()) {
                 return server;
             }
@@ -99,7 +99,7 @@ public final class SimDialer implements Dialer {
     }
 
     /** Finds a reachable server by the host of a URL or by its name. {@code localhost} means the default server. */
-    private Optional<SimServer> byUrl(String url) {
+    private Optional<SimServer> findByUrl(String url) {
         String host =
                 url.replaceFirst("^[a-z]+://", "").replaceFirst("^[^@]*@", "").replaceFirst(":\\d+$", "");
         if (host.equals("localhost") || host.equals("127.0.0.1")) {

@@ -276,7 +276,7 @@ public final class ClusterInspector {
     }
 
     /** Returns the highest meta log index applied on any running server, or -1. */
-    public long metaIndex() {
+    public long highestAppliedMetaIndex() {
         long highest = -1;
         for (SimServer server : cluster.servers()) {
             ServerInspector inspector = server.inspectorOrNull();
@@ -367,7 +367,7 @@ public final class ClusterInspector {
     }
 
     /** Returns the stream and consumer names that an interactive line can refer to. */
-    public ActionLineParser.KnownAssets knownNames() {
+    public ActionLineParser.KnownAssets knownAssets() {
         List<String> streams = new ArrayList<>();
         List<String> consumers = new ArrayList<>();
         for (GroupRef group : allGroups()) {

@@ -92,15 +92,15 @@ public final class ClusterSpecFactory {
                 sync.map(ServerConfig.Sync::always).orElse(defaults.syncAlways()),
                 config.maxHaAssets().orElse(defaults.maxHaAssets()),
                 config.uniqueTag().orElse(defaults.uniqueTag()),
-                nanos(config.pingIntervalMicros(), defaults.pingIntervalNanos()),
-                nanos(config.lameDuckDurationMicros(), defaults.lameDuckNanos()),
-                nanos(config.lameDuckGracePeriodMicros(), defaults.lameDuckGraceNanos()),
+                toNanosOrDefault(config.pingIntervalMicros(), defaults.pingIntervalNanos()),
+                toNanosOrDefault(config.lameDuckDurationMicros(), defaults.lameDuckNanos()),
+                toNanosOrDefault(config.lameDuckGracePeriodMicros(), defaults.lameDuckGraceNanos()),
                 config.metaCompact().orElse(defaults.metaCompact()),
                 config.metaCompactSize().orElse(defaults.metaCompactSize()));
     }
 
-    private static long nanos(OptionalLong micros, long defaults) {
-        return micros.isPresent() ? micros.getAsLong() * Micros.NANOS_PER_MICRO : defaults;
+    private static long toNanosOrDefault(OptionalLong micros, long defaultNanos) {
+        return micros.isPresent() ? micros.getAsLong() * Micros.NANOS_PER_MICRO : defaultNanos;
     }
 
     private static ClusterSpec.Network network(NetworkSpec network) {

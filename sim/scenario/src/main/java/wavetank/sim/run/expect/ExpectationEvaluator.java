@@ -111,15 +111,15 @@ public final class ExpectationEvaluator {
     }
 
     /** Evaluates an expectation against the current state of the cluster. */
-    public void check(DeclaredExpectation expected) {
-        location = expected.location();
-        check(expected.text(), expected.expectation());
+    public void check(DeclaredExpectation declared) {
+        location = declared.location();
+        check(declared.text(), declared.expectation());
     }
 
     /** Evaluates an expectation after the cluster has settled. Lagging replicas get extra time to catch up. */
-    public void checkSettled(DeclaredExpectation expected) {
+    public void checkSettled(DeclaredExpectation declared) {
         settled = true;
-        check(expected);
+        check(declared);
     }
 
     private void check(String text, Expectation expectation) {
@@ -169,8 +169,8 @@ public final class ExpectationEvaluator {
         record(text, comparison.test(actual), Long.toString(actual));
     }
 
-    private long countOf(Expectation.CountMetric counter) {
-        return switch (counter) {
+    private long countOf(Expectation.CountMetric metric) {
+        return switch (metric) {
             case LOST -> lostCount();
             case PUBLISH_ERRORS -> workloads.errorCount();
             case ACKED -> workloads.ackedCount();
@@ -211,10 +211,13 @@ public final class ExpectationEvaluator {
             return;
         }
         long from = fault.get().appliedAt() - before.withinMicros();
-        long outside = lostMessages.find().stream()
+        long lostOutsideWindow = lostMessages.find().stream()
                 .filter(acked -> acked.at() < from || acked.at() > fault.get().completedAt())
                 .count();
-        record(text, outside == 0, outside + " lost messages were acknowledged outside that window");
+        record(
+                text,
+                lostOutsideWindow == 0,
+                lostOutsideWindow + " lost messages were acknowledged outside that window");
     }
 
     /** Records the outcome for this seed. The percentage is evaluated after all seeds have run. */
@@ -252,8 +255,8 @@ public final class ExpectationEvaluator {
             return election.leaderlessMicros();
         }
         SimServer deposed = context.cluster().servers().get(election.deposed());
-        OptionalLong fault = faults.lastFaultTime(deposed, election.lostAt());
-        return fault.isPresent() ? election.at() - fault.getAsLong() : election.leaderlessMicros();
+        OptionalLong faultTime = faults.lastFaultTime(deposed, election.lostAt());
+        return faultTime.isPresent() ? election.at() - faultTime.getAsLong() : election.leaderlessMicros();
     }
 
     /** Compares the replicas of a stream, first giving a recently restarted replica time to catch up. */

@@ -34,7 +34,7 @@ public final class AppliedFault {
      * Servers that this fault stopped or paused. A server is removed when it is started or resumed, or when another
      * fault halts it.
      */
-    final List<SimServer> halted = new ArrayList<>();
+    final List<SimServer> haltedServers = new ArrayList<>();
 
     /** Number of target servers that this fault has not halted yet. */
     private int pendingHalts;
@@ -43,7 +43,7 @@ public final class AppliedFault {
             String id,
             String kind,
             long appliedAt,
-            long durationMicros,
+            long injectionMicros,
             List<SimServer> servers,
             Optional<Action.Fault> action,
             List<PartitionResolver.DirectedLink> links) {
@@ -52,7 +52,7 @@ public final class AppliedFault {
         this.action = action;
         this.links = links;
         this.appliedAt = appliedAt;
-        this.completedAt = appliedAt + durationMicros;
+        this.completedAt = appliedAt + injectionMicros;
         this.servers = servers;
         this.pendingHalts = servers.size();
     }
@@ -81,13 +81,13 @@ public final class AppliedFault {
     }
 
     void markHalted(SimServer server) {
-        halted.add(server);
+        haltedServers.add(server);
         pendingHalts--;
     }
 
     /** Notes that this fault no longer keeps the server halted. Releasing the last server ends the fault. */
     void release(SimServer server, long now) {
-        if (halted.remove(server) && halted.isEmpty() && pendingHalts == 0 && isActive()) {
+        if (haltedServers.remove(server) && haltedServers.isEmpty() && pendingHalts == 0 && isActive()) {
             markUndone(now);
         }
     }

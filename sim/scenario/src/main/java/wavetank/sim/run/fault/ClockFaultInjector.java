@@ -62,8 +62,8 @@ final class ClockFaultInjector {
         /** Applies the accumulated drift once per second. */
         void drift(double rate, long startedAt) {
             schedule(SECOND, () -> {
-                long steps = (cluster.now() - startedAt) / SECOND;
-                shiftBy(Math.round(steps * SECOND * rate) - Math.round((steps - 1) * SECOND * rate));
+                long elapsedSeconds = (cluster.now() - startedAt) / SECOND;
+                shiftBy(Math.round(elapsedSeconds * SECOND * rate) - Math.round((elapsedSeconds - 1) * SECOND * rate));
                 drift(rate, startedAt);
             });
         }

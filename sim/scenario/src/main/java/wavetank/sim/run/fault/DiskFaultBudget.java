@@ -37,7 +37,7 @@ public final class DiskFaultBudget {
     }
 
     /** Returns whether damaging these servers would exceed the budget. If not, records them as damaged. */
-    boolean rejects(Action.DiskFault diskFault, List<SimServer> servers) {
+    boolean rejectOrRecordDamage(Action.DiskFault diskFault, List<SimServer> servers) {
         damagedAtIncarnation
                 .entrySet()
                 .removeIf(entry -> hasRecovered(context.cluster().servers().get(entry.getKey()), entry.getValue()));
@@ -50,8 +50,8 @@ public final class DiskFaultBudget {
         return false;
     }
 
-    private boolean hasRecovered(SimServer server, int startCount) {
-        return server.incarnation() > startCount
+    private boolean hasRecovered(SimServer server, int damagedIncarnation) {
+        return server.incarnation() > damagedIncarnation
                 && context.cluster().diskFaults().isFullyRecovered(server);
     }
 

@@ -28,9 +28,9 @@ public final class FaultDescriptions {
     public List<String> describeDisk(SimServer server) {
         List<String> descriptions = new ArrayList<>();
         for (AppliedFault fault : faults.applied()) {
-            boolean inactive = fault.undoneAt().isPresent() || !fault.servers.contains(server);
+            boolean undoneOrUnrelated = fault.undoneAt().isPresent() || !fault.servers.contains(server);
             fault.action
-                    .filter(action -> !inactive && isDiskFault(action))
+                    .filter(action -> !undoneOrUnrelated && isDiskFault(action))
                     .ifPresent(action -> descriptions.add(formatWithId(action, fault)));
         }
         return descriptions;

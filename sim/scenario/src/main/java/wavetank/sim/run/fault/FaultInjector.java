@@ -246,17 +246,17 @@ public final class FaultInjector {
     /** Applies the action to the servers of the plan. */
     private void perform(Action action, Plan plan) {
         selectors.recordTargets(plan.servers());
-        if (action instanceof Action.DiskFault diskFault && budget.rejects(diskFault, plan.servers())) {
+        if (action instanceof Action.DiskFault diskFault && budget.rejectOrRecordDamage(diskFault, plan.servers())) {
             record(new AppliedFault(nextId(), action.kind(), cluster.now(), 0, List.of(), Optional.empty(), List.of()));
             output.onClusterEvent(context.time(), "skipped: would exceed the disk fault budget");
         } else if (action instanceof Action.Fault faultAction) {
             List<PartitionResolver.DirectedLink> links = network.resolveLinks(action, plan.servers());
-            long durationMicros = action instanceof Action.PowerOff powerOff ? powerOff.withinMicros() : 0;
+            long injectionMicros = action instanceof Action.PowerOff powerOff ? powerOff.withinMicros() : 0;
             AppliedFault fault = new AppliedFault(
                     nextId(),
                     action.kind(),
                     cluster.now(),
-                    durationMicros,
+                    injectionMicros,
                     plan.servers(),
                     Optional.of(faultAction),
                     links);
@@ -291,15 +291,17 @@ public final class FaultInjector {
         }
         if (action instanceof Action.PauseApplies) {
             servers.forEach(s -> groupFaults.pauseApplies(s, true));
-            return Optional.of(() -> unaffectedServers(fault).forEach(s -> groupFaults.pauseApplies(s, false)));
+            return Optional.of(
+                    () -> serversWithNoOtherFaultOfKind(fault).forEach(s -> groupFaults.pauseApplies(s, false)));
         }
         if (action instanceof Action.Observe) {
             servers.forEach(s -> groupFaults.setObserver(s, true));
-            return Optional.of(() -> unaffectedServers(fault).forEach(s -> groupFaults.setObserver(s, false)));
+            return Optional.of(
+                    () -> serversWithNoOtherFaultOfKind(fault).forEach(s -> groupFaults.setObserver(s, false)));
         }
         if (action instanceof Action.FillDisk) {
             servers.forEach(s -> cluster.setDiskFull(s, true));
-            return Optional.of(() -> unaffectedServers(fault).forEach(this::freeDiskAndRestart));
+            return Optional.of(() -> serversWithNoOtherFaultOfKind(fault).forEach(this::freeDiskAndRestart));
         }
         if (action instanceof Action.Overload overload) {
             List<Runnable> undoActions = servers.stream()
@@ -335,11 +337,11 @@ public final class FaultInjector {
     }
 
     /** Returns the fault's servers, except those on which another fault of the same kind is still active. */
-    private List<SimServer> unaffectedServers(AppliedFault ended) {
-        return ended.servers.stream()
+    private List<SimServer> serversWithNoOtherFaultOfKind(AppliedFault endedFault) {
+        return endedFault.servers.stream()
                 .filter(server -> applied.stream()
-                        .noneMatch(other -> other != ended
-                                && other.kind.equals(ended.kind)
+                        .noneMatch(other -> other != endedFault
+                                && other.kind.equals(endedFault.kind)
                                 && other.isActive()
                                 && other.servers.contains(server)))
                 .toList();
@@ -430,7 +432,7 @@ public final class FaultInjector {
     }
 
     /** Returns whether any fault is active or any server is not up. */
-    public boolean isAnyActive() {
+    public boolean hasActiveFaultOrDownServer() {
         return applied.stream().anyMatch(AppliedFault::isActive)
                 || cluster.servers().stream().anyMatch(s -> s.state() != ServerState.UP);
     }
@@ -465,7 +467,7 @@ public final class FaultInjector {
                 undo(fault);
             }
         }
-        LinkConfigurer.removeLoss(cluster);
+        LinkConfigurer.makeReliable(cluster);
         for (SimServer server : cluster.servers()) {
             cluster.crashPoints().disarm(server);
             if (!excluded.contains(server) && (server.isPaused() || !leaveDown.contains(server))) {

@@ -15,7 +15,7 @@ public final class FaultScheduler {
     private final FaultInjector faults;
     private final RunOutput output;
     private final List<TimelineEntry> entries;
-    private int next;
+    private int nextIndex;
 
     public FaultScheduler(RunContext context, FaultInjector faults, RunOutput output) {
         this.context = context;
@@ -26,8 +26,8 @@ public final class FaultScheduler {
 
     /** Schedules the next fault, which in turn schedules its successor. Call once, at t0. */
     public void scheduleNext() {
-        if (next < entries.size()) {
-            context.scheduleAt(time(entries.get(next)), () -> {
+        if (nextIndex < entries.size()) {
+            context.scheduleAt(time(entries.get(nextIndex)), () -> {
                 injectDue();
                 scheduleNext();
             });
@@ -36,9 +36,9 @@ public final class FaultScheduler {
 
     /** Injects all faults that share the next scheduled time, with no events in between. */
     private void injectDue() {
-        long now = time(entries.get(next));
-        while (next < entries.size() && time(entries.get(next)) == now) {
-            TimelineEntry entry = entries.get(next++);
+        long now = time(entries.get(nextIndex));
+        while (nextIndex < entries.size() && time(entries.get(nextIndex)) == now) {
+            TimelineEntry entry = entries.get(nextIndex++);
             try {
                 faults.execute(entry.action().orElseThrow(), entry.forMicros());
             } catch (FaultInjector.NotApplicableException e) {

@@ -35,17 +35,20 @@ public final class LinkConfigurer {
     }
 
     /** Makes all links reliable so that the cluster can settle. Bandwidth limits remain. */
-    static void removeLoss(SimCluster cluster) {
+    static void makeReliable(SimCluster cluster) {
         for (SimServer from : cluster.servers()) {
             for (SimServer to : cluster.servers()) {
                 cluster.linkFaults()
-                        .impair(from, to, withoutLoss(cluster.linkFaults().impairment(from, to)));
+                        .impair(
+                                from,
+                                to,
+                                bandwidthLimitOnly(cluster.linkFaults().impairment(from, to)));
             }
         }
-        cluster.clientLinks().impair(withoutLoss(cluster.clientLinks().impairment()));
+        cluster.clientLinks().impair(bandwidthLimitOnly(cluster.clientLinks().impairment()));
     }
 
-    private static Impairment withoutLoss(Impairment impairment) {
+    private static Impairment bandwidthLimitOnly(Impairment impairment) {
         return new Impairment(0, 0, 0, impairment.bandwidth(), Impairment.UNLIMITED);
     }
 

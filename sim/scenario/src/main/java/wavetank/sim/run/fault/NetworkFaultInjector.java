@@ -30,18 +30,18 @@ final class NetworkFaultInjector {
         final Set<MessageKind> kinds;
 
         /** Bit mask of the affected receivers, indexed by sender. */
-        final long[] links = new long[SimCluster.MAX_SERVERS];
+        final long[] receiverMasks = new long[SimCluster.MAX_SERVERS];
 
         final double probability;
 
-        DropRule(Set<MessageKind> kinds, List<DirectedLink> links, double probability) {
+        DropRule(Set<MessageKind> kinds, List<DirectedLink> receiverMasks, double probability) {
             this.kinds = kinds;
             this.probability = probability;
-            links.forEach(p -> this.links[p.from().index()] |= 1L << p.to().index());
+            receiverMasks.forEach(p -> this.receiverMasks[p.from().index()] |= 1L << p.to().index());
         }
 
         boolean matches(MessageKind kind, int sender, int receiver) {
-            return kinds.contains(kind) && (links[sender] & (1L << receiver)) != 0;
+            return kinds.contains(kind) && (receiverMasks[sender] & (1L << receiver)) != 0;
         }
     }
 
@@ -85,7 +85,7 @@ final class NetworkFaultInjector {
             return partitions.resolveLinks(partition);
         }
         if (action instanceof Action.Isolate isolate) {
-            return PartitionResolver.linksBetween(servers, others(servers), isolate.direction());
+            return PartitionResolver.linksBetween(servers, otherServers(servers), isolate.direction());
         }
         if (action instanceof Action.CutGateway gateway) {
             return PartitionResolver.linksBetween(
@@ -131,7 +131,7 @@ final class NetworkFaultInjector {
         return drop((Action.Drop) action, links);
     }
 
-    private List<SimServer> others(List<SimServer> servers) {
+    private List<SimServer> otherServers(List<SimServer> servers) {
         return cluster.servers().stream().filter(s -> !servers.contains(s)).toList();
     }
 
@@ -188,13 +188,13 @@ final class NetworkFaultInjector {
         List<Runnable> undoActions = new ArrayList<>();
         boolean[] ended = {false};
         for (SimServer server : servers) {
-            long from = cluster.now() + context.nextRandomMicros(windowMicros);
-            long to = cluster.now() + windowMicros + context.nextRandomMicros(windowMicros);
-            cluster.loop().at(from, () -> {
+            long clogAt = cluster.now() + context.nextRandomMicros(windowMicros);
+            long healAt = cluster.now() + windowMicros + context.nextRandomMicros(windowMicros);
+            cluster.loop().at(clogAt, () -> {
                 if (!ended[0]) {
                     Runnable undo = clog(partitions.linksTouching(List.of(server)));
                     undoActions.add(undo);
-                    cluster.loop().at(to, () -> undoOnce(undoActions, undo));
+                    cluster.loop().at(healAt, () -> undoOnce(undoActions, undo));
                 }
             });
         }
@@ -217,7 +217,7 @@ final class NetworkFaultInjector {
         links.setRaftMessageFilter((now, message) -> isDropped(kindOf(message), message.from, message.to));
         links.setServiceMessageFilter((kind, from, to) -> isDropped(MessageKind.valueOf(kind.name()), from, to));
         List<PingLossMonitor> pingMonitors = createPingMonitors(rule);
-        pingMonitors.forEach(PingLossMonitor::start);
+        pingMonitors.forEach(PingLossMonitor::scheduleNextPing);
         return () -> {
             pingMonitors.forEach(PingLossMonitor::stop);
             dropRules.remove(rule);
@@ -232,7 +232,7 @@ final class NetworkFaultInjector {
     private List<PingLossMonitor> createPingMonitors(DropRule rule) {
         List<PingLossMonitor> pingMonitors = new ArrayList<>();
         for (SimServer from : cluster.servers()) {
-            for (SimServer to : others(List.of(from))) {
+            for (SimServer to : otherServers(List.of(from))) {
                 if (rule.matches(MessageKind.PING, from.index(), to.index())
                         || rule.matches(MessageKind.PONG, to.index(), from.index())) {
                     pingMonitors.add(new PingLossMonitor(

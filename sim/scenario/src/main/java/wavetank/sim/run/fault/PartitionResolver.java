@@ -86,12 +86,12 @@ final class PartitionResolver {
      */
     private static List<DirectedLink> linksOutsideRing(List<SimServer> servers) {
         int n = servers.size();
-        int reach = (n / 2 + 1) / 2;
+        int neighborsPerSide = (n / 2 + 1) / 2;
         List<DirectedLink> result = new ArrayList<>();
         for (int i = 0; i < n; i++) {
             for (int j = 0; j < n; j++) {
                 int distance = Math.min(Math.floorMod(i - j, n), Math.floorMod(j - i, n));
-                if (distance > reach) {
+                if (distance > neighborsPerSide) {
                     result.add(new DirectedLink(servers.get(i), servers.get(j)));
                 }
             }

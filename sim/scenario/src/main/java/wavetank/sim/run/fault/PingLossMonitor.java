@@ -35,7 +35,7 @@ final class PingLossMonitor {
         this.isLost = isLost;
     }
 
-    void start() {
+    void scheduleNextPing() {
         long interval = cluster.linkFaults().pingInterval(from, to);
         cluster.loop().at(cluster.now() + interval, this::ping);
     }
@@ -58,6 +58,6 @@ final class PingLossMonitor {
         } else {
             pingsOutstanding = isLost.getAsBoolean() ? pingsOutstanding + 1 : 0;
         }
-        start();
+        scheduleNextPing();
     }
 }

@@ -71,19 +71,19 @@ final class ProcessFaultInjector {
      * that a later action has started or halted.
      */
     private Runnable haltServers(
-            AppliedFault fault, Optional<Action.CrashTrigger> during, Consumer<SimServer> haltAction) {
+            AppliedFault fault, Optional<Action.CrashTrigger> crashTrigger, Consumer<SimServer> haltAction) {
         faults.add(fault);
         List<Runnable> cancelActions = new ArrayList<>();
         for (SimServer server : fault.servers) {
-            if (during.isPresent()) {
-                cancelActions.add(haltAtCrashPoint(during.get(), server, () -> haltAction.accept(server)));
+            if (crashTrigger.isPresent()) {
+                cancelActions.add(haltAtCrashPoint(crashTrigger.get(), server, () -> haltAction.accept(server)));
             } else {
                 haltAction.accept(server);
             }
         }
         return () -> {
             cancelActions.forEach(Runnable::run);
-            List.copyOf(fault.halted).forEach(this::resumeOrStart);
+            List.copyOf(fault.haltedServers).forEach(this::resumeOrStart);
         };
     }
 
@@ -113,20 +113,20 @@ final class ProcessFaultInjector {
      * ended.
      */
     private void powerOff(AppliedFault fault, SimServer server, Action.PowerOff powerOff) {
-        UnsyncedWritePolicy mode = toUnsyncedMode(powerOff.unsynced());
+        UnsyncedWritePolicy writePolicy = toWritePolicy(powerOff.unsynced());
         long delay = powerOff.withinMicros() == 0 ? 0 : context.nextRandomMicros(powerOff.withinMicros());
         if (delay == 0) {
-            halt(fault, server, s -> cluster.powerOff(s, mode));
+            halt(fault, server, s -> cluster.powerOff(s, writePolicy));
             return;
         }
         cluster.loop().at(cluster.now() + delay, () -> {
             if (fault.isActive() && server.state() != ServerState.POWER_OFF) {
-                halt(fault, server, s -> cluster.powerOff(s, mode));
+                halt(fault, server, s -> cluster.powerOff(s, writePolicy));
             }
         });
     }
 
-    private static UnsyncedWritePolicy toUnsyncedMode(FaultOptions.UnsyncedWrites unsynced) {
+    private static UnsyncedWritePolicy toWritePolicy(FaultOptions.UnsyncedWrites unsynced) {
         return switch (unsynced) {
             case LOSE -> UnsyncedWritePolicy.LOSE;
             case KEEP -> UnsyncedWritePolicy.KEEP;
@@ -170,11 +170,11 @@ final class ProcessFaultInjector {
      */
     void start(SimServer server, long extraRecoveryMicros) {
         release(server);
-        long recovery = disks.recoveryReadMicros(server) + extraRecoveryMicros;
-        if (recovery == 0) {
+        long recoveryMicros = disks.recoveryReadMicros(server) + extraRecoveryMicros;
+        if (recoveryMicros == 0) {
             cluster.start(server);
         } else {
-            startAfter(server, recovery);
+            startAfter(server, recoveryMicros);
         }
     }
 
@@ -192,10 +192,10 @@ final class ProcessFaultInjector {
     }
 
     private void startAfter(SimServer server, long micros) {
-        int startCount = server.incarnation();
+        int incarnation = server.incarnation();
         cluster.loop().at(cluster.now() + micros, () -> {
-            boolean halted = faults.stream().anyMatch(fault -> fault.halted.contains(server));
-            if (halted || server.incarnation() != startCount) {
+            boolean halted = faults.stream().anyMatch(fault -> fault.haltedServers.contains(server));
+            if (halted || server.incarnation() != incarnation) {
                 return;
             }
             if (server.isRunning()) {

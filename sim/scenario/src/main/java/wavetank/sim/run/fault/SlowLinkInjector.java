@@ -45,7 +45,7 @@ final class SlowLinkInjector {
     private record Baseline(PartitionResolver.DirectedLink link, LinkQuality quality) {}
 
     private final SimCluster cluster;
-    private final List<SlowFault> active = new ArrayList<>();
+    private final List<SlowFault> activeFaults = new ArrayList<>();
     private final List<Baseline> baselines = new ArrayList<>();
 
     SlowLinkInjector(SimCluster cluster) {
@@ -60,10 +60,10 @@ final class SlowLinkInjector {
                 baselines.add(new Baseline(link, quality(link)));
             }
         }
-        active.add(slowFault);
+        activeFaults.add(slowFault);
         refreshLinks(slowFault);
         return () -> {
-            active.remove(slowFault);
+            activeFaults.remove(slowFault);
             refreshLinks(slowFault);
         };
     }
@@ -87,10 +87,10 @@ final class SlowLinkInjector {
         }
     }
 
-    private LinkQuality effectiveQuality(Baseline link) {
-        LinkQuality effective = link.quality();
-        for (SlowFault slowFault : active) {
-            effective = slowFault.links.contains(link.link()) ? effective.with(slowFault) : effective;
+    private LinkQuality effectiveQuality(Baseline baseline) {
+        LinkQuality effective = baseline.quality();
+        for (SlowFault slowFault : activeFaults) {
+            effective = slowFault.links.contains(baseline.link()) ? effective.with(slowFault) : effective;
         }
         return effective;
     }

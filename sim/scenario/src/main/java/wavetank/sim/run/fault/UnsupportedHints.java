@@ -41,8 +41,9 @@ public final class UnsupportedHints {
                 || file == FileKind.STREAM_INDEX
                 || file == FileKind.STREAM_META
                 || file == FileKind.CONSUMER_STATE;
-        boolean synced = !(diskFault instanceof Action.IoError error) || error.operation() == DiskOperation.SYNC;
-        return streamFile && synced ? FileKind.MESSAGE_BLOCKS : FileKind.RAFT_LOG;
+        boolean isSupportedOnMessageBlocks =
+                !(diskFault instanceof Action.IoError error) || error.operation() == DiskOperation.SYNC;
+        return streamFile && isSupportedOnMessageBlocks ? FileKind.MESSAGE_BLOCKS : FileKind.RAFT_LOG;
     }
 
     private static String operationField(Action.DiskFault diskFault) {

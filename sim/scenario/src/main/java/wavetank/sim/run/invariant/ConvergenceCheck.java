@@ -35,7 +35,7 @@ public final class ConvergenceCheck {
     private final SelectorResolver selectors;
     private final FaultInjector faults;
     private final ViolationPolicy violationPolicy;
-    private long unexpected;
+    private long unexpectedCount;
 
     public ConvergenceCheck(
             RunContext context, SelectorResolver selectors, FaultInjector faults, ViolationPolicy violationPolicy) {
@@ -47,15 +47,15 @@ public final class ConvergenceCheck {
 
     /** Returns the number of stored messages, found by the final checks, that no client published. */
     public long unexpectedCount() {
-        return unexpected;
+        return unexpectedCount;
     }
 
     public void run() {
         SettleSpec settle = context.scenario().settle();
-        List<SimServer> core =
+        List<SimServer> coreServers =
                 settle.core().map(selectors::resolve).orElse(context.cluster().servers());
         List<SimServer> excluded = context.cluster().servers().stream()
-                .filter(s -> !core.contains(s))
+                .filter(s -> !coreServers.contains(s))
                 .toList();
         List<SimServer> down =
                 new ArrayList<>(settle.leaveDown().map(selectors::resolve).orElse(List.of()));
@@ -74,7 +74,7 @@ public final class ConvergenceCheck {
         }
         if (violationPolicy.isEnabled()) {
             context.await(violationPolicy.jetStreamChecker()::hasConverged, CLEANUP_TIMEOUT);
-            unexpected = violationPolicy.jetStreamChecker().checkFinalState();
+            unexpectedCount = violationPolicy.jetStreamChecker().checkFinalState();
         }
     }
 
@@ -112,8 +112,9 @@ public final class ConvergenceCheck {
 
     private boolean hasQuorum(GroupRef group, List<SimServer> down) {
         List<SimServer> peers = context.inspector().peers(group);
-        long live = peers.stream().filter(p -> !isExcluded(group, p, down)).count();
-        return live >= peers.size() / 2 + 1;
+        long livePeerCount =
+                peers.stream().filter(p -> !isExcluded(group, p, down)).count();
+        return livePeerCount >= peers.size() / 2 + 1;
     }
 
     /**

@@ -190,15 +190,16 @@ public final class ProgressCheck {
     private boolean canDeliver(ConsumerNode node, long lastSeq) {
         ConsumerConfig config = node.config();
         Instant now = context.cluster().spec().wallClockAt(context.cluster().now());
-        Instant paused = config.pauseUntil();
+        Instant pauseUntil = config.pauseUntil();
         Instant start = config.optStartTime();
         boolean atMaxAckPending = config.ackPolicy() != AckPolicy.NONE
                 && config.maxAckPending() > 0
                 && node.state().pending().size() >= config.maxAckPending();
-        boolean notStarted = paused != null && paused.isAfter(now) || start != null && start.isAfter(now);
+        boolean pausedOrNotStarted =
+                pauseUntil != null && pauseUntil.isAfter(now) || start != null && start.isAfter(now);
         return config.isPull()
                 && !atMaxAckPending
-                && !notStarted
+                && !pausedOrNotStarted
                 && node.state().deliveredStream() <= lastSeq
                 && config.priorityGroups().isEmpty()
                 && config.replayPolicy() == ReplayPolicy.INSTANT;

@@ -56,7 +56,7 @@ public final class ViolationPolicy {
                 faults.versions(),
                 skipped,
                 context.scenario().checks().every(),
-                faults::isAnyActive,
+                faults::hasActiveFaultOrDownServer,
                 faults::hasClockFaults);
         this.raftChecker = new RaftChecker(config, this::handle);
         this.jetStreamChecker = new JetStreamChecker(context.cluster(), config, raftChecker, this::handle);

@@ -64,59 +64,71 @@ final class NemesisActions {
 
     private static Map<NemesisSpec.FaultType, ActionFactory> createFactories() {
         Map<NemesisSpec.FaultType, ActionFactory> factories = new EnumMap<>(NemesisSpec.FaultType.class);
-        factories.put(NemesisSpec.FaultType.KILL, (victims, recover, random) -> List.of(kill(victims)));
+        factories.put(NemesisSpec.FaultType.KILL, (victims, recoverMicros, random) -> List.of(kill(victims)));
         factories.put(
-                NemesisSpec.FaultType.POWER_OFF, (victims, recover, random) -> List.of(powerOff(victims, random)));
-        factories.put(NemesisSpec.FaultType.CRASH_POINT, (victims, recover, random) -> List.of(crash(victims, random)));
-        factories.put(NemesisSpec.FaultType.STOP, (victims, recover, random) -> List.of(new Action.Stop(victims)));
+                NemesisSpec.FaultType.POWER_OFF,
+                (victims, recoverMicros, random) -> List.of(powerOff(victims, random)));
+        factories.put(
+                NemesisSpec.FaultType.CRASH_POINT, (victims, recoverMicros, random) -> List.of(crash(victims, random)));
+        factories.put(
+                NemesisSpec.FaultType.STOP, (victims, recoverMicros, random) -> List.of(new Action.Stop(victims)));
         factories.put(
                 NemesisSpec.FaultType.RESTART,
-                (victims, recover, random) -> List.of(new Action.Restart(victims, recover, 0)));
-        factories.put(NemesisSpec.FaultType.PAUSE, (victims, recover, random) -> List.of(new Action.Pause(victims)));
+                (victims, recoverMicros, random) -> List.of(new Action.Restart(victims, recoverMicros, 0)));
         factories.put(
-                NemesisSpec.FaultType.LAME_DUCK, (victims, recover, random) -> List.of(new Action.LameDuck(victims)));
+                NemesisSpec.FaultType.PAUSE, (victims, recoverMicros, random) -> List.of(new Action.Pause(victims)));
+        factories.put(
+                NemesisSpec.FaultType.LAME_DUCK,
+                (victims, recoverMicros, random) -> List.of(new Action.LameDuck(victims)));
         factories.put(
                 NemesisSpec.FaultType.WIPE,
-                (victims, recover, random) -> List.of(kill(victims), new Action.Wipe(victims, false)));
+                (victims, recoverMicros, random) -> List.of(kill(victims), new Action.Wipe(victims, false)));
         factories.put(
-                NemesisSpec.FaultType.FILL_DISK, (victims, recover, random) -> List.of(new Action.FillDisk(victims)));
+                NemesisSpec.FaultType.FILL_DISK,
+                (victims, recoverMicros, random) -> List.of(new Action.FillDisk(victims)));
         factories.put(
-                NemesisSpec.FaultType.PARTITION, (victims, recover, random) -> List.of(partition(victims, random)));
-        factories.put(NemesisSpec.FaultType.ISOLATE, (victims, recover, random) -> List.of(isolate(victims, random)));
-        factories.put(NemesisSpec.FaultType.SLOW, (victims, recover, random) -> List.of(slow(victims, random)));
-        factories.put(NemesisSpec.FaultType.CLOG, (victims, recover, random) -> List.of(new Action.Clog(victims)));
+                NemesisSpec.FaultType.PARTITION,
+                (victims, recoverMicros, random) -> List.of(partition(victims, random)));
+        factories.put(
+                NemesisSpec.FaultType.ISOLATE, (victims, recoverMicros, random) -> List.of(isolate(victims, random)));
+        factories.put(NemesisSpec.FaultType.SLOW, (victims, recoverMicros, random) -> List.of(slow(victims, random)));
+        factories.put(
+                NemesisSpec.FaultType.CLOG, (victims, recoverMicros, random) -> List.of(new Action.Clog(victims)));
         factories.put(
                 NemesisSpec.FaultType.SWIZZLE,
-                (victims, recover, random) -> List.of(new Action.Swizzle(victims, Math.max(2, recover) / 2)));
-        factories.put(NemesisSpec.FaultType.DROP, (victims, recover, random) -> List.of(drop(victims, random)));
+                (victims, recoverMicros, random) ->
+                        List.of(new Action.Swizzle(victims, Math.max(2, recoverMicros) / 2)));
+        factories.put(NemesisSpec.FaultType.DROP, (victims, recoverMicros, random) -> List.of(drop(victims, random)));
         factories.put(
                 NemesisSpec.FaultType.FLIP_BITS,
-                (victims, recover, random) -> List.of(flipBits(victims, random), kill(victims)));
+                (victims, recoverMicros, random) -> List.of(flipBits(victims, random), kill(victims)));
         factories.put(
                 NemesisSpec.FaultType.TRUNCATE,
-                (victims, recover, random) -> List.of(truncate(victims, random), kill(victims)));
+                (victims, recoverMicros, random) -> List.of(truncate(victims, random), kill(victims)));
         factories.put(
                 NemesisSpec.FaultType.TEAR_TAIL,
-                (victims, recover, random) ->
+                (victims, recoverMicros, random) ->
                         List.of(new Action.TearTail(victims, pickRandom(ALL_FILES, random)), kill(victims)));
         factories.put(
                 NemesisSpec.FaultType.STALE_CHUNKS,
-                (victims, recover, random) -> List.of(staleChunks(victims, random), kill(victims)));
+                (victims, recoverMicros, random) -> List.of(staleChunks(victims, random), kill(victims)));
         factories.put(
                 NemesisSpec.FaultType.MISDIRECT,
-                (victims, recover, random) -> List.of(
+                (victims, recoverMicros, random) -> List.of(
                         new Action.Misdirect(victims, pickRandom(APPEND_ONLY_FILES, random), 1 + random.applyAsInt(4)),
                         kill(victims)));
         factories.put(
                 NemesisSpec.FaultType.LOSE_FSYNC,
-                (victims, recover, random) -> List.of(loseSyncs(victims, random), powerOff(victims, random)));
-        factories.put(NemesisSpec.FaultType.IO_ERROR, (victims, recover, random) -> List.of(ioError(victims, random)));
+                (victims, recoverMicros, random) -> List.of(loseSyncs(victims, random), powerOff(victims, random)));
+        factories.put(
+                NemesisSpec.FaultType.IO_ERROR, (victims, recoverMicros, random) -> List.of(ioError(victims, random)));
         factories.put(
                 NemesisSpec.FaultType.OVERLOAD,
-                (victims, recover, random) -> List.of(new Action.Overload(victims, 10 << random.applyAsInt(10))));
+                (victims, recoverMicros, random) -> List.of(new Action.Overload(victims, 10 << random.applyAsInt(10))));
         factories.put(
-                NemesisSpec.FaultType.SLOW_DISK, (victims, recover, random) -> List.of(slowDisk(victims, random)));
-        factories.put(NemesisSpec.FaultType.CLOCK, (victims, recover, random) -> List.of(clock(victims, random)));
+                NemesisSpec.FaultType.SLOW_DISK,
+                (victims, recoverMicros, random) -> List.of(slowDisk(victims, random)));
+        factories.put(NemesisSpec.FaultType.CLOCK, (victims, recoverMicros, random) -> List.of(clock(victims, random)));
         return factories;
     }
 

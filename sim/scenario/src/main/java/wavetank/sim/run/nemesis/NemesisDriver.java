@@ -107,17 +107,17 @@ public final class NemesisDriver {
      */
     private List<SimServer> pickVictims(IntUnaryOperator random) {
         List<SimServer> healthy = new ArrayList<>();
-        int faulty = 0;
+        int faultyCount = 0;
         for (SimServer server : context.cluster().servers()) {
             if (faultyUntil[server.index()] > context.time()) {
-                faulty++;
+                faultyCount++;
             } else if (server.acceptsClients()) {
                 healthy.add(server);
             }
         }
-        int requested =
+        int requestedCount =
                 targetCount(spec.targets().get(random.applyAsInt(spec.targets().size())), random);
-        int count = Math.min(requested, spec.maxConcurrent() - faulty);
+        int count = Math.min(requestedCount, spec.maxConcurrent() - faultyCount);
         while (healthy.size() > Math.max(0, count)) {
             healthy.remove(random.applyAsInt(healthy.size()));
         }

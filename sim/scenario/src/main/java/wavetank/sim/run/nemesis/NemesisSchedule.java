@@ -24,14 +24,14 @@ final class NemesisSchedule {
     record ScheduledFault(long number, NemesisSpec.FaultType fault, long at) {}
 
     /** Keys of the random draws. They are negative so that they cannot collide with the draws for selectors. */
-    private static final long ENABLED_FAULTS = -1;
+    private static final long ENABLED_FAULTS_KEY = -1;
 
-    private static final long RATE = -2;
-    private static final long CALM_PERIOD = -3;
-    private static final long PERIOD_FAULTS = -4;
-    private static final long GAP = -5;
-    private static final long FAULT_KIND = -6;
-    private static final long PARAMETER = -7;
+    private static final long RATE_KEY = -2;
+    private static final long CALM_PERIOD_KEY = -3;
+    private static final long PERIOD_FAULTS_KEY = -4;
+    private static final long GAP_KEY = -5;
+    private static final long FAULT_KIND_KEY = -6;
+    private static final long PARAMETER_KEY = -7;
 
     private static final double CALM_PROBABILITY = 0.25;
 
@@ -56,7 +56,7 @@ final class NemesisSchedule {
         this.random = random;
         this.until = until;
         this.at = spec.quietMicros();
-        this.faults = spec.swarm() ? randomSubset(spec.faults(), ENABLED_FAULTS, 0) : spec.faults();
+        this.faults = spec.swarm() ? randomSubset(spec.faults(), ENABLED_FAULTS_KEY, 0) : spec.faults();
     }
 
     /**
@@ -80,15 +80,15 @@ final class NemesisSchedule {
 
     /** Returns a uniform value in [0, bound) for one parameter of a scheduled fault. */
     int drawParameter(ScheduledFault scheduled, int parameterIndex, int bound) {
-        return (int) random.below(bound, RandomStream.NEMESIS, PARAMETER, scheduled.number(), parameterIndex);
+        return (int) random.below(bound, RandomStream.NEMESIS, PARAMETER_KEY, scheduled.number(), parameterIndex);
     }
 
     private List<NemesisSpec.FaultType> activeFaults(long period) {
         if (!spec.swarm()) {
             return faults;
         }
-        boolean calm = random.unit(RandomStream.NEMESIS, CALM_PERIOD, period, 0) < CALM_PROBABILITY;
-        return calm ? List.of() : randomSubset(faults, PERIOD_FAULTS, period);
+        boolean calm = random.unit(RandomStream.NEMESIS, CALM_PERIOD_KEY, period, 0) < CALM_PROBABILITY;
+        return calm ? List.of() : randomSubset(faults, PERIOD_FAULTS_KEY, period);
     }
 
     /** Returns a uniformly chosen non-empty subset. */
@@ -107,7 +107,13 @@ final class NemesisSchedule {
 
     private double rate(NemesisSpec.FaultType fault) {
         double uniform = spec.swarm()
-                ? 2 * random.unit(RandomStream.NEMESIS, RATE, fault.keyword().hashCode(), 0) - 1
+                ? 2
+                                * random.unit(
+                                        RandomStream.NEMESIS,
+                                        RATE_KEY,
+                                        fault.keyword().hashCode(),
+                                        0)
+                        - 1
                 : 0;
         return StrictMath.pow(2, RATE_SPREAD * uniform);
     }
@@ -118,12 +124,12 @@ final class NemesisSchedule {
 
     private long nextGap(List<NemesisSpec.FaultType> active) {
         double mean = spec.everyMicros() * active.size() / totalRate(active);
-        double uniform = random.unit(RandomStream.NEMESIS, GAP, gapCount++, 0);
+        double uniform = random.unit(RandomStream.NEMESIS, GAP_KEY, gapCount++, 0);
         return 1 + (long) (-mean * StrictMath.log(1 - uniform));
     }
 
     private NemesisSpec.FaultType pickFault(List<NemesisSpec.FaultType> active, long faultNumber) {
-        double remaining = random.unit(RandomStream.NEMESIS, FAULT_KIND, faultNumber, 0) * totalRate(active);
+        double remaining = random.unit(RandomStream.NEMESIS, FAULT_KIND_KEY, faultNumber, 0) * totalRate(active);
         for (NemesisSpec.FaultType fault : active) {
             remaining -= rate(fault);
             if (remaining < 0) {

@@ -57,6 +57,7 @@ public final class ClusterEventLogger implements ClusterObserver {
         long quorumContactAt = Micros.NEVER;
         /** Virtual time (µs) at which each peer that is still catching up was added, by server index. */
         final SortedMap<Integer, Long> joining = new TreeMap<>();
+
         List<Integer> peers = List.of();
     }
 
@@ -217,7 +218,7 @@ public final class ClusterEventLogger implements ClusterObserver {
     }
 
     private void checkAssignments() {
-        long index = context.inspector().metaIndex();
+        long index = context.inspector().highestAppliedMetaIndex();
         if (index != metaIndex) {
             metaIndex = index;
             context.inspector().assignments().ifPresent(this::logPeerChanges);
@@ -235,20 +236,20 @@ public final class ClusterEventLogger implements ClusterObserver {
 
     private void logPeerChanges(GroupRef group, String raftGroup, List<Integer> peers) {
         GroupState groupState = stateOf(raftGroup);
-        List<Integer> before = groupState.peers;
+        List<Integer> previousPeers = groupState.peers;
         groupState.peers = peers;
-        if (before.isEmpty() || before.equals(peers)) {
+        if (previousPeers.isEmpty() || previousPeers.equals(peers)) {
             return;
         }
         List<String> removed = new ArrayList<>();
-        for (int peer : before) {
+        for (int peer : previousPeers) {
             if (!peers.contains(peer)) {
                 removed.add(displayName(peer));
             }
         }
         List<String> added = new ArrayList<>();
         for (int peer : peers) {
-            if (!before.contains(peer)) {
+            if (!previousPeers.contains(peer)) {
                 added.add(displayName(peer));
                 groupState.joining.put(peer, context.cluster().now());
                 joining++;

@@ -15,7 +15,7 @@ public final class TextOutput implements RunOutput {
     private final CliStyle style;
     private final boolean quiet;
     private final Consumer<String> out;
-    private boolean lineOpen;
+    private boolean hasUnterminatedLine;
 
     public TextOutput(Scenario scenario, String version, CliStyle style, boolean quiet, Consumer<String> out) {
         this.scenario = scenario;
@@ -45,7 +45,7 @@ public final class TextOutput implements RunOutput {
     public void onCommandOutput(String text) {
         if (!quiet && !text.isEmpty()) {
             out.accept(text);
-            lineOpen = !text.endsWith("\n");
+            hasUnterminatedLine = !text.endsWith("\n");
         }
     }
 
@@ -104,7 +104,7 @@ public final class TextOutput implements RunOutput {
     }
 
     private void printLine(String text) {
-        out.accept((lineOpen ? "\n" : "") + text + "\n");
-        lineOpen = false;
+        out.accept((hasUnterminatedLine ? "\n" : "") + text + "\n");
+        hasUnterminatedLine = false;
     }
 }

@@ -27,8 +27,8 @@ final class ConsumeWorkload implements WorkloadDriver, ResponseListener {
     private long requestId;
     private long pullCount;
     private int receivedInBatch;
-    private long received;
-    private long redelivered;
+    private long receivedCount;
+    private long redeliveredCount;
 
     ConsumeWorkload(RunContext context, WorkloadSpec.Consume spec) {
         this.context = context;
@@ -61,8 +61,8 @@ final class ConsumeWorkload implements WorkloadDriver, ResponseListener {
         return everStarted && !running;
     }
 
-    long redelivered() {
-        return redelivered;
+    long redeliveredCount() {
+        return redeliveredCount;
     }
 
     private void pull() {
@@ -107,8 +107,8 @@ final class ConsumeWorkload implements WorkloadDriver, ResponseListener {
             pull();
             return;
         }
-        received++;
-        redelivered += delivery.delivered() > 1 ? 1 : 0;
+        receivedCount++;
+        redeliveredCount += delivery.delivered() > 1 ? 1 : 0;
         acknowledge(delivery);
         if (++receivedInBatch == spec.batch()) {
             pull();
@@ -117,7 +117,7 @@ final class ConsumeWorkload implements WorkloadDriver, ResponseListener {
 
     private void acknowledge(Delivery delivery) {
         SimClient client = connection.currentOrNull();
-        double draw = context.cluster().random().unit(RandomStream.CLIENT, delivery.streamSeq(), received, 0);
+        double draw = context.cluster().random().unit(RandomStream.CLIENT, delivery.streamSeq(), receivedCount, 0);
         if (client != null && draw < spec.ackFraction()) {
             client.publish(delivery.reply(), Headers.NONE, Payload.of("+ACK"));
         }

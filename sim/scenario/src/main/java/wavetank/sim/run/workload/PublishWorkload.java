@@ -35,7 +35,7 @@ public final class PublishWorkload implements WorkloadDriver {
     private final class Publisher {
         final int number;
         final ReconnectingClient connection;
-        long counter;
+        long publishedCount;
 
         /** Messages published while disconnected. They are sent after reconnecting, as client libraries do. */
         private final Deque<PendingPublish> buffered = new ArrayDeque<>();
@@ -54,7 +54,7 @@ public final class PublishWorkload implements WorkloadDriver {
 
         /** Returns how far into the publishing schedule, in µs, the workload was when it was last stopped. */
         long elapsedScheduleMicros() {
-            return spec.rate().dueMicros(counter * publishers.size());
+            return spec.rate().dueMicros(publishedCount * publishers.size());
         }
 
         /**
@@ -62,15 +62,15 @@ public final class PublishWorkload implements WorkloadDriver {
          * round-robin.
          */
         long nextDueAt() {
-            return startedAt + spec.rate().dueMicros(counter * publishers.size() + number);
+            return startedAt + spec.rate().dueMicros(publishedCount * publishers.size() + number);
         }
 
-        void tick() {
+        void publishNext() {
             if (!running) {
                 return;
             }
-            new PendingPublish(this, (number + 1) + "-" + ++counter).send();
-            context.cluster().loop().at(nextDueAt(), this::tick);
+            new PendingPublish(this, (number + 1) + "-" + ++publishedCount).send();
+            context.cluster().loop().at(nextDueAt(), this::publishNext);
         }
     }
 
@@ -91,7 +91,7 @@ public final class PublishWorkload implements WorkloadDriver {
         PendingPublish(Publisher publisher, String id) {
             this.publisher = publisher;
             this.id = id;
-            inFlight++;
+            inFlightCount++;
         }
 
         void send() {
@@ -123,13 +123,13 @@ public final class PublishWorkload implements WorkloadDriver {
             cancelRequest();
             if (attempts > spec.retry()) {
                 finished = true;
-                inFlight--;
-                errors++;
+                inFlightCount--;
+                errorCount++;
                 return;
             }
-            int attempt = ++retryGeneration;
+            int generation = ++retryGeneration;
             context.cluster().loop().at(context.cluster().now() + RETRY_DELAY, () -> {
-                if (attempt == retryGeneration) {
+                if (generation == retryGeneration) {
                     send();
                 }
             });
@@ -152,7 +152,7 @@ public final class PublishWorkload implements WorkloadDriver {
             ApiResponse response = ResponseReader.read(payload);
             if (response instanceof ApiResponse.PubAck ack) {
                 finished = true;
-                inFlight--;
+                inFlightCount--;
                 cancelRequest();
                 acked.add(new AckedMessage(
                         spec.name() + "-" + id,
@@ -181,8 +181,8 @@ public final class PublishWorkload implements WorkloadDriver {
     private boolean running;
     private boolean everStarted;
     private long startedAt;
-    private long inFlight;
-    private long errors;
+    private long inFlightCount;
+    private long errorCount;
 
     PublishWorkload(RunContext context, WorkloadSpec.Publish spec) {
         this.context = context;
@@ -207,7 +207,7 @@ public final class PublishWorkload implements WorkloadDriver {
         startedAt = context.cluster().now() - publishers.get(0).elapsedScheduleMicros();
         for (Publisher publisher : publishers) {
             publisher.connection.open();
-            context.cluster().loop().at(publisher.nextDueAt(), publisher::tick);
+            context.cluster().loop().at(publisher.nextDueAt(), publisher::publishNext);
         }
     }
 
@@ -219,7 +219,7 @@ public final class PublishWorkload implements WorkloadDriver {
 
     @Override
     public boolean isDone() {
-        return everStarted && !running && inFlight == 0;
+        return everStarted && !running && inFlightCount == 0;
     }
 
     long ackedCount() {
@@ -227,7 +227,7 @@ public final class PublishWorkload implements WorkloadDriver {
     }
 
     long errorCount() {
-        return errors;
+        return errorCount;
     }
 
     public List<AckedMessage> ackedMessages() {

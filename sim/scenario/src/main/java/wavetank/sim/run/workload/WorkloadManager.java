@@ -94,6 +94,6 @@ public final class WorkloadManager {
     }
 
     public long redeliveredCount() {
-        return consumers.stream().mapToLong(ConsumeWorkload::redelivered).sum();
+        return consumers.stream().mapToLong(ConsumeWorkload::redeliveredCount).sum();
     }
 }

@@ -31,8 +31,8 @@ final class AdministrationDocsTest {
     private static final String ONE_CLUSTER = "administration.yaml";
     private static final String SUPERCLUSTER = "administration-supercluster.yaml";
 
-    private static final String OUTDATED = "9-stream-info";
-    private static final String SUPERCLUSTER_STEP_DOWN = "6-meta-step-down-supercluster";
+    private static final String OUTDATED_REPLICA_SAMPLE = "9-stream-info";
+    private static final String SUPERCLUSTER_STEP_DOWN_SAMPLE = "6-meta-step-down-supercluster";
 
     /**
      * Maps a sample to the alternative output that some seeds produce.
@@ -45,8 +45,8 @@ final class AdministrationDocsTest {
      * The new leader gets its first responses from the other clusters only with the next heartbeat, and the CLI's polls
      * fail until then.
      */
-    private static final ImmutableMap<String, String> ALTERNATIVE_SAMPLES =
-            ImmutableMap.of(OUTDATED, "9-stream-info-caught-up", SUPERCLUSTER_STEP_DOWN, "6-meta-step-down-late");
+    private static final ImmutableMap<String, String> ALTERNATIVE_SAMPLES = ImmutableMap.of(
+            OUTDATED_REPLICA_SAMPLE, "9-stream-info-caught-up", SUPERCLUSTER_STEP_DOWN_SAMPLE, "6-meta-step-down-late");
 
     /** Sample names by scenario. */
     private static final SortedMap<String, List<String>> SAMPLES = new TreeMap<>();
@@ -61,14 +61,14 @@ final class AdministrationDocsTest {
                         "6-meta-step-down",
                         "7-server-peer-remove",
                         "8-stream-peer-remove",
-                        OUTDATED));
+                        OUTDATED_REPLICA_SAMPLE));
         SAMPLES.put(
                 SUPERCLUSTER,
                 List.of(
                         "2-stream-report",
                         "4-server-report-all-up",
                         "4-server-report-one-stopped",
-                        SUPERCLUSTER_STEP_DOWN));
+                        SUPERCLUSTER_STEP_DOWN_SAMPLE));
     }
 
     /**
@@ -91,26 +91,26 @@ final class AdministrationDocsTest {
         String text = RunResources.resource("page/" + name + ".txt");
         StringBuilder output = new StringBuilder();
         Matcher command = COMMAND.matcher(text);
-        int body = 0;
+        int bodyStart = 0;
         while (command.find()) {
             output.append(recorder.output(Integer.parseInt(command.group(1)), command.group(2)));
-            body = command.end();
+            bodyStart = command.end();
         }
-        return new OutputPattern(name, text.substring(body))
+        return new OutputPattern(name, text.substring(bodyStart))
                 .difference(output.toString())
                 .orElse("");
     }
 
     /** Returns the difference for each sample that the run does not reproduce. */
     private static SortedMap<String, String> differences(String file, RecordingOutput recorder) {
-        SortedMap<String, String> all = new TreeMap<>();
+        SortedMap<String, String> differencesBySample = new TreeMap<>();
         for (String sample : SAMPLES.getOrDefault(file, List.of())) {
             String difference = difference(sample, recorder);
             if (!difference.isEmpty()) {
-                all.put(sample, difference);
+                differencesBySample.put(sample, difference);
             }
         }
-        return all;
+        return differencesBySample;
     }
 
     @ParameterizedTest
@@ -134,7 +134,7 @@ final class AdministrationDocsTest {
     @Tag("campaign")
     @ParameterizedTest
     @CsvSource({ONE_CLUSTER + ",DOCS", SUPERCLUSTER + ",DOCS", ONE_CLUSTER + ",MODERN", SUPERCLUSTER + ",MODERN"})
-    void samplesMatchForManySeeds(String file, CliStyle style) {
+    void scenariosPassForManySeeds(String file, CliStyle style) {
         checkSeeds(file, 1, CAMPAIGN_SEEDS, style);
     }
 

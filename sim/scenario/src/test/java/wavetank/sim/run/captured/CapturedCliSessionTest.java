@@ -29,7 +29,7 @@ final class CapturedCliSessionTest {
     private static final Pattern STEP =
             Pattern.compile("([\\d.]+) (?:! (\\w+) (\\S+)|([$~]) (\\S+) : (.*?)(?: < (.*))?)");
 
-    private static final String META_GROUP =
+    private static final String META_GROUP_SCENARIO =
             """
             scenario: five servers, three streams
             clusters: [{name: C1, servers: 5}]
@@ -40,7 +40,7 @@ final class CapturedCliSessionTest {
               - {name: ORDERS_1, subjects: [ORDERS1.*], replicas: 1, messages: 500 x 1024B}
             """;
 
-    private static final String STOPPED_FOLLOWER =
+    private static final String STOPPED_FOLLOWER_SCENARIO =
             """
             scenario: five servers, two streams
             clusters: [{name: C1, servers: 5}]
@@ -50,7 +50,7 @@ final class CapturedCliSessionTest {
               - {name: ORDERS_5, subjects: [ORDERS5.*], replicas: 5, leader: n2-c1, messages: 500 x 1024B}
             """;
 
-    private static final String PAUSED_LEADER =
+    private static final String PAUSED_LEADER_SCENARIO =
             """
             scenario: five servers, one stream
             clusters: [{name: C1, servers: 5}]
@@ -59,7 +59,7 @@ final class CapturedCliSessionTest {
               - {name: ORDERS, subjects: [ORDERS.*], replicas: 3, placed on: [n2-c1, n3-c1, n4-c1], leader: n4-c1, messages: 100 x 1024B, consumers: [{name: NEW}]}
             """;
 
-    private static final String MEMORY_AND_ONE_REPLICA =
+    private static final String MEMORY_AND_SINGLE_REPLICA_SCENARIO =
             """
             scenario: three servers, a memory stream and a single-replica stream
             clusters: [{name: C1, servers: 3}]
@@ -69,7 +69,7 @@ final class CapturedCliSessionTest {
               - {name: MEM, subjects: [MEM.*], replicas: 3, storage: memory, leader: n1-c1, consumers: [{name: NEW, leader: n3-c1}]}
             """;
 
-    private static final String LONE_LEADER =
+    private static final String LEADER_WITHOUT_QUORUM_SCENARIO =
             """
             scenario: three servers
             clusters: [{name: C1, servers: 3}]
@@ -80,35 +80,37 @@ final class CapturedCliSessionTest {
 
     @Test
     void metaPeerRemovalMatchesCapture() {
-        assertThat(differences(META_GROUP, "04-meta-group", 1)).isEmpty();
+        assertThat(differences(META_GROUP_SCENARIO, "04-meta-group", 1)).isEmpty();
     }
 
     @Test
     void leaderWithoutQuorumKeepsServingBriefly() {
-        assertThat(differences(LONE_LEADER, "09-leader-keeps-running-without-quorum", 1))
+        assertThat(differences(LEADER_WITHOUT_QUORUM_SCENARIO, "09-leader-keeps-running-without-quorum", 1))
                 .isEmpty();
     }
 
     @Test
     void removingAndRestartingStoppedPeerMatchesCapture() {
-        assertThat(differences(STOPPED_FOLLOWER, "08-offline-after-graceful-stop", 46))
+        assertThat(differences(STOPPED_FOLLOWER_SCENARIO, "08-offline-after-graceful-stop", 46))
                 .isEmpty();
     }
 
     @Test
     void invalidInputAndPausedMetaLeaderMatchCapture() {
-        assertThat(differences(PAUSED_LEADER, "14-more-errors-and-pause", 4)).isEmpty();
+        assertThat(differences(PAUSED_LEADER_SCENARIO, "14-more-errors-and-pause", 4))
+                .isEmpty();
     }
 
     @Test
     void singleReplicaAndMemoryStreamsMatchCapture() {
-        assertThat(differences(MEMORY_AND_ONE_REPLICA, "13-misc", 1)).isEmpty();
+        assertThat(differences(MEMORY_AND_SINGLE_REPLICA_SCENARIO, "13-misc", 1))
+                .isEmpty();
     }
 
     private static List<String> differences(String scenario, String folder, long seed) {
         ClusterFixture fixture = ClusterFixture.start(scenario, seed);
         long start = fixture.now() + START_DELAY_MICROS;
-        List<String> all = new ArrayList<>();
+        List<String> differences = new ArrayList<>();
         for (String line :
                 RunResources.resource("session/" + folder + ".txt").lines().toList()) {
             Matcher step = STEP.matcher(line);
@@ -121,10 +123,10 @@ final class CapturedCliSessionTest {
             if (step.group(2) != null) {
                 SessionActions.apply(fixture, step.group(2), fixture.server(step.group(3)));
             } else {
-                runCommand(fixture, folder, step, all);
+                runCommand(fixture, folder, step, differences);
             }
         }
-        return all;
+        return differences;
     }
 
     private static void runCommand(ClusterFixture fixture, String folder, Matcher step, List<String> differences) {
@@ -143,7 +145,7 @@ final class CapturedCliSessionTest {
     }
 
     private static String captured(String name) {
-        String shared = "oracle/" + name + ".txt";
-        return GoldenFiles.read(GoldenFiles.exists(shared) ? shared : "natscli/" + shared);
+        String sharedPath = "oracle/" + name + ".txt";
+        return GoldenFiles.read(GoldenFiles.exists(sharedPath) ? sharedPath : "natscli/" + sharedPath);
     }
 }

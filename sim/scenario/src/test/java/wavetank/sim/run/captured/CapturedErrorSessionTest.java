@@ -25,7 +25,7 @@ final class CapturedErrorSessionTest {
      */
     private static final long SEED = 3;
 
-    private static final String THREE =
+    private static final String THREE_SERVERS =
             """
             scenario: three servers
             clusters: [{name: C1, servers: 3}]
@@ -35,7 +35,7 @@ final class CapturedErrorSessionTest {
               - {name: SINGLE, subjects: [SINGLE.*], replicas: 1}
             """;
 
-    private static final String FIVE =
+    private static final String FIVE_SERVERS =
             """
             scenario: five servers
             clusters: [{name: C1, servers: 5}]
@@ -48,30 +48,30 @@ final class CapturedErrorSessionTest {
 
     @Test
     void invalidInputMatchesCapture() {
-        assertThat(differences(THREE, "bad-input", SEED)).isEmpty();
+        assertThat(differences(THREE_SERVERS, "bad-input", SEED)).isEmpty();
     }
 
     @Test
     void totalQuorumLossMatchesCapture() {
-        assertThat(differences(THREE, "no-quorum", SEED)).isEmpty();
+        assertThat(differences(THREE_SERVERS, "no-quorum", SEED)).isEmpty();
     }
 
     @Test
     void streamQuorumWithoutMetaQuorumMatchesCapture() {
-        assertThat(differences(FIVE, "meta-without-quorum", SEED)).isEmpty();
+        assertThat(differences(FIVE_SERVERS, "meta-without-quorum", SEED)).isEmpty();
     }
 
     private static List<String> differences(String scenario, String session, long seed) {
         ClusterFixture fixture = ClusterFixture.start(scenario, seed);
-        List<String> all = new ArrayList<>();
+        List<String> differences = new ArrayList<>();
         for (String block : BLOCK.split(RunResources.resource("error-sessions/" + session + ".txt"), -1)) {
             if (block.startsWith("! ")) {
                 applyAction(fixture, block.strip().split(" ", -1));
             } else if (block.startsWith("$ ")) {
-                runCommand(fixture, block, all);
+                runCommand(fixture, block, differences);
             }
         }
-        return all;
+        return differences;
     }
 
     private static void applyAction(ClusterFixture fixture, String[] words) {

@@ -27,9 +27,9 @@ public final class CapturedJson {
 
     /** Parses a sequence of JSON values into an array. */
     public static JsonNode parseAll(String json) {
-        List<JsonNode> all = new ArrayList<>();
-        MAPPER.readerFor(JsonNode.class).<JsonNode>readValues(json).forEachRemaining(all::add);
-        return CaptureFiles.array(all);
+        List<JsonNode> values = new ArrayList<>();
+        MAPPER.readerFor(JsonNode.class).<JsonNode>readValues(json).forEachRemaining(values::add);
+        return CaptureFiles.array(values);
     }
 
     public static JsonNode parse(String json) {

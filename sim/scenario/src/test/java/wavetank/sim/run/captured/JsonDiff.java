@@ -33,7 +33,7 @@ public final class JsonDiff {
     private static final Set<String> ZERO_OR_NONZERO_FIELDS = Set.of("active", "lag");
 
     /** Fields whose value is ignored: memory, load and traffic of real processes, and cumulative counters. */
-    private static final Set<String> COUNTERS = Set.of(
+    private static final Set<String> IGNORED_COUNTERS = Set.of(
             "server.seq",
             "api.total",
             "api.errors",
@@ -75,7 +75,7 @@ public final class JsonDiff {
     private static final Pattern INBOX = Pattern.compile("_INBOX\\.\\w{22}(\\.\\w{8})?");
 
     private final List<String> differences = new ArrayList<>();
-    private int fields;
+    private int fieldCount;
 
     /** Returns the differences found, each with its path, expected value and actual value. */
     public List<String> differences() {
@@ -84,7 +84,7 @@ public final class JsonDiff {
 
     /** Returns the number of fields compared. */
     public int fieldCount() {
-        return fields;
+        return fieldCount;
     }
 
     /** Compares two values. {@code path} is the prefix for the paths of their differences. */
@@ -125,12 +125,12 @@ public final class JsonDiff {
         JsonNode expected = withNormalizedGroupNames(captured);
         JsonNode actual = withNormalizedGroupNames(simulated);
         for (String key : expected.propertyNames()) {
-            String inner = path + "." + key;
+            String childPath = path + "." + key;
             JsonNode other = actual.get(key);
             if (other == null) {
-                recordMissing(inner, expected.get(key));
+                recordMissing(childPath, expected.get(key));
             } else {
-                compare(inner, expected.get(key), other);
+                compare(childPath, expected.get(key), other);
             }
         }
         for (String key : actual.propertyNames()) {
@@ -149,19 +149,19 @@ public final class JsonDiff {
 
     private void compareArrays(String path, JsonNode expected, JsonNode actual) {
         boolean anyOrder = UNORDERED.matcher(path).find();
-        Map<String, JsonNode> left = byName(anyOrder ? sorted(expected) : expected);
-        Map<String, JsonNode> right = byName(anyOrder ? sorted(actual) : actual);
-        for (Map.Entry<String, JsonNode> element : left.entrySet()) {
-            String inner = path + "[" + element.getKey() + "]";
-            JsonNode other = right.get(element.getKey());
+        Map<String, JsonNode> expectedByName = byName(anyOrder ? sorted(expected) : expected);
+        Map<String, JsonNode> actualByName = byName(anyOrder ? sorted(actual) : actual);
+        for (Map.Entry<String, JsonNode> element : expectedByName.entrySet()) {
+            String childPath = path + "[" + element.getKey() + "]";
+            JsonNode other = actualByName.get(element.getKey());
             if (other == null) {
-                recordMissing(inner, element.getValue());
+                recordMissing(childPath, element.getValue());
             } else {
-                compare(inner, element.getValue(), other);
+                compare(childPath, element.getValue(), other);
             }
         }
-        for (Map.Entry<String, JsonNode> element : right.entrySet()) {
-            if (!left.containsKey(element.getKey())) {
+        for (Map.Entry<String, JsonNode> element : actualByName.entrySet()) {
+            if (!expectedByName.containsKey(element.getKey())) {
                 recordUnexpected(path + "[" + element.getKey() + "]", element.getValue());
             }
         }
@@ -203,16 +203,20 @@ public final class JsonDiff {
 
     private void compareLeaf(String path, JsonNode expected, JsonNode actual) {
         if (expected.equals(actual)) {
-            fields++;
+            fieldCount++;
             return;
         }
-        String[] steps = path.split("\\.", -1);
-        String key = steps[steps.length - 1];
-        String kind = steps.length < 2 ? key : steps[steps.length - 2].replaceAll("\\[.*", "") + "." + key;
+        String[] pathSegments = path.split("\\.", -1);
+        String key = pathSegments[pathSegments.length - 1];
+        String parentAndKey = pathSegments.length < 2
+                ? key
+                : pathSegments[pathSegments.length - 2].replaceAll("\\[.*", "") + "." + key;
         boolean isMeasurement =
                 MEASUREMENTS.matcher(key).matches() || WAL.matcher(path).matches();
-        if (isMeasurement || COUNTERS.contains(kind) || expected.asString("").equals(ANY_NUMBER)) {
-            compareField(path, kind(expected), kind(actual));
+        if (isMeasurement
+                || IGNORED_COUNTERS.contains(parentAndKey)
+                || expected.asString("").equals(ANY_NUMBER)) {
+            compareField(path, describeType(expected), describeType(actual));
         } else if (ZERO_OR_NONZERO_FIELDS.contains(key)) {
             compareField(path, zeroOrNonZero(expected), zeroOrNonZero(actual));
         } else {
@@ -220,7 +224,7 @@ public final class JsonDiff {
         }
     }
 
-    private static String kind(JsonNode value) {
+    private static String describeType(JsonNode value) {
         if (TIME.matcher(value.asString("")).matches()) {
             return "a time";
         }
@@ -249,7 +253,7 @@ public final class JsonDiff {
     }
 
     private void compareField(String path, String expected, String actual) {
-        fields++;
+        fieldCount++;
         if (!expected.equals(actual)) {
             differences.add(path + ": " + expected + " but got " + actual);
         }
@@ -270,7 +274,7 @@ public final class JsonDiff {
         } else if (node.isArray() && !node.isEmpty()) {
             byName(node).forEach((name, element) -> recordLeaves(path + "[" + name + "]", element, problem));
         } else {
-            fields++;
+            fieldCount++;
             String text = node.toString();
             differences.add(path + ": " + (text.length() > 100 ? text.substring(0, 100) + "..." : text) + problem);
         }

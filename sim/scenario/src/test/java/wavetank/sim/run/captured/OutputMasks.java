@@ -12,7 +12,8 @@ public final class OutputMasks {
             + "│ n\\d-c\\d\\*? │|Replica: |(<id> )?n\\d-c\\d (rtt=|<measure>)|<clock> Nats server '|│ │ │ │ <gateway>");
 
     /** The traffic of the CLI's own connection, which depends on the length of counters and on timing. */
-    private static final String OWN_TRAFFIC = "(│ \\$SYS +│ +\\S+ +)(?:│ +\\d+ +){2}(?:│ +[\\d.]+ \\w+ +){2}│ +\\d+ +";
+    private static final String CLI_CONNECTION_TRAFFIC =
+            "(│ \\$SYS +│ +\\S+ +)(?:│ +\\d+ +){2}(?:│ +[\\d.]+ \\w+ +){2}│ +\\d+ +";
 
     private OutputMasks() {}
 
@@ -40,7 +41,8 @@ public final class OutputMasks {
      * and catch-up speed.
      */
     public static List<String> maskNondeterministic(String text) {
-        return sortUnorderedRuns(maskTimesAndIds(maskProcessStats(maskConnections(maskIds(text.replace('\u00a0', ' '))))
+        return sortUnorderedBlocks(maskTimesAndIds(maskProcessStats(
+                        maskConnections(maskIds(text.replace('\u00a0', ' '))))
                 .replaceAll("New leader elected \"\\S+\"", "New leader elected \"<server>\"")
                 .replaceAll("elected \\S+ (of|in cluster)", "elected <server> $1")
                 .replaceAll("(?m)(│ (?:true|false) +│ (?:true|false) +│ \\S+ +│) +[1-9][\\d,]* +│$", "$1 <lag> │")
@@ -66,7 +68,7 @@ public final class OutputMasks {
                 .replaceAll("(?m)^│ +\\d+ +│ NATS CLI", "│ <cid> │ NATS CLI")
                 .replaceAll("Client ID: \\d+", "Client ID: <cid>")
                 .replaceAll("cid: \\d+", "cid: <cid>")
-                .replaceAll(OWN_TRAFFIC, "$1│ <traffic> ")
+                .replaceAll(CLI_CONNECTION_TRAFFIC, "$1│ <traffic> ")
                 .replaceAll("(?m)(│ Totals for \\d+ connections +│).*", "$1 <traffic>")
                 .replaceAll("(?m)(│ az:\\d +│ \\d+ +│).*", "$1 <traffic>")
                 .replaceAll("(?m)^(│ \\d+ +│)( +│){3} \\d+ .*", "$1 <traffic>")
@@ -91,21 +93,21 @@ public final class OutputMasks {
 
     /** Masks the names of leaders and replicas, for sessions that do not pin the placement. */
     public static List<String> maskPlacement(List<String> lines) {
-        return sortUnorderedRuns(lines.stream()
+        return sortUnorderedBlocks(lines.stream()
                 .map(line -> line.replaceAll("^(Leader|Replica): n\\d-c1", "$1: <server>"))
                 .toList());
     }
 
     /** Sorts each block of adjacent lines whose order is arbitrary. */
-    private static List<String> sortUnorderedRuns(List<String> lines) {
-        List<String> all = new ArrayList<>(lines);
+    private static List<String> sortUnorderedBlocks(List<String> lines) {
+        List<String> sorted = new ArrayList<>(lines);
         int start = 0;
-        for (int i = 0; i <= all.size(); i++) {
-            if (i == all.size() || !ANY_ORDER.matcher(all.get(i)).lookingAt()) {
-                Collections.sort(all.subList(Math.min(start, i), i));
+        for (int i = 0; i <= sorted.size(); i++) {
+            if (i == sorted.size() || !ANY_ORDER.matcher(sorted.get(i)).lookingAt()) {
+                Collections.sort(sorted.subList(Math.min(start, i), i));
                 start = i + 1;
             }
         }
-        return all;
+        return sorted;
     }
 }

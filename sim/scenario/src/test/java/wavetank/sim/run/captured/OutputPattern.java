@@ -46,30 +46,30 @@ final class OutputPattern {
     /** The output being compared. */
     private List<String> output = List.of();
 
-    private int furthest;
-    private List<Line> expected = GAP;
+    private int furthestMismatchIndex;
+    private List<Line> expectedAtMismatch = GAP;
 
     OutputPattern(String name, String text) {
         this.name = name;
         boolean inUnorderedBlock = false;
-        List<Line> anyOrder = new ArrayList<>();
+        List<Line> unorderedLines = new ArrayList<>();
         int number = 0;
         for (String line : text.stripTrailing().lines().toList()) {
             number++;
             boolean unordered = line.startsWith("~ ");
             if (!unordered && inUnorderedBlock) {
-                parts.add(List.copyOf(anyOrder));
-                anyOrder.clear();
+                parts.add(List.copyOf(unorderedLines));
+                unorderedLines.clear();
             }
             inUnorderedBlock = unordered;
             if (unordered) {
-                anyOrder.add(parseLine(number, line.substring(2)));
+                unorderedLines.add(parseLine(number, line.substring(2)));
             } else {
                 parts.add(line.matches("\\.{3,}") ? GAP : List.of(parseLine(number, line)));
             }
         }
         if (inUnorderedBlock) {
-            parts.add(List.copyOf(anyOrder));
+            parts.add(List.copyOf(unorderedLines));
         }
     }
 
@@ -84,8 +84,8 @@ final class OutputPattern {
                 continue;
             }
             pattern.append(Pattern.quote(text.substring(end, placeholder.start())));
-            boolean cell = !placeholder.group(3).isEmpty() && text.startsWith("|", placeholder.end());
-            pattern.append('(').append(regex).append(')').append(cell ? " +" : placeholder.group(3));
+            boolean endsTableCell = !placeholder.group(3).isEmpty() && text.startsWith("|", placeholder.end());
+            pattern.append('(').append(regex).append(')').append(endsTableCell ? " +" : placeholder.group(3));
             names.add(placeholder.group(2) == null ? "" : placeholder.group(2));
             end = placeholder.end();
         }
@@ -96,21 +96,21 @@ final class OutputPattern {
     /** Describes where the text fails to match, or returns empty if it matches. */
     Optional<String> difference(String text) {
         output = text.stripTrailing().lines().toList();
-        furthest = -1;
-        expected = GAP;
+        furthestMismatchIndex = -1;
+        expectedAtMismatch = GAP;
         return matches(0, 0, new TreeMap<>()) ? Optional.empty() : Optional.of(report());
     }
 
     private String report() {
         StringBuilder report = new StringBuilder();
-        if (expected.isEmpty()) {
+        if (expectedAtMismatch.isEmpty()) {
             report.append(name).append(": the output continues past the end of the sample\n");
         }
-        for (Line line : expected) {
+        for (Line line : expectedAtMismatch) {
             report.append(name).append(':').append(line.number()).append('\n');
             report.append("  expected: ").append(line.text()).append('\n');
         }
-        int index = Math.max(furthest, 0);
+        int index = Math.max(furthestMismatchIndex, 0);
         report.append("  actual:   ")
                 .append(index < output.size() ? output.get(index) : "(the end)")
                 .append('\n');
@@ -146,9 +146,9 @@ final class OutputPattern {
             Optional<SortedMap<String, String>> updated = index < output.size() && isAligned(index)
                     ? bind(line, output.get(index), bindings)
                     : Optional.empty();
-            List<Line> rest = new ArrayList<>(remaining);
-            rest.remove(line);
-            if (updated.isPresent() && matches(rest, part, index + 1, updated.get())) {
+            List<Line> otherLines = new ArrayList<>(remaining);
+            otherLines.remove(line);
+            if (updated.isPresent() && matches(otherLines, part, index + 1, updated.get())) {
                 return true;
             }
         }
@@ -157,9 +157,9 @@ final class OutputPattern {
     }
 
     private void recordMismatch(int index, List<Line> lines) {
-        if (index > furthest) {
-            furthest = index;
-            expected = lines;
+        if (index > furthestMismatchIndex) {
+            furthestMismatchIndex = index;
+            expectedAtMismatch = lines;
         }
     }
 
@@ -179,15 +179,16 @@ final class OutputPattern {
     /** Matches one line and returns the updated bindings of the named placeholders, or empty if it does not match. */
     private static Optional<SortedMap<String, String>> bind(
             Line line, String text, SortedMap<String, String> bindings) {
-        Matcher found = line.pattern().matcher(text);
-        if (!found.matches()) {
+        Matcher matcher = line.pattern().matcher(text);
+        if (!matcher.matches()) {
             return Optional.empty();
         }
         SortedMap<String, String> updated = new TreeMap<>(bindings);
         for (int i = 0; i < line.names().size(); i++) {
-            String named = line.names().get(i);
-            String value = found.group(i + 1);
-            if (!named.isEmpty() && !updated.computeIfAbsent(named, n -> value).equals(value)) {
+            String placeholderName = line.names().get(i);
+            String value = matcher.group(i + 1);
+            if (!placeholderName.isEmpty()
+                    && !updated.computeIfAbsent(placeholderName, n -> value).equals(value)) {
                 return Optional.empty();
             }
         }

@@ -7,7 +7,7 @@ import wavetank.sim.run.CompletedRun;
 
 /** Tests subscribing commands, which keep running in the background while the timeline continues. */
 final class BackgroundCommandsTest {
-    private static final String HEAD =
+    private static final String SCENARIO_HEADER =
             """
             scenario: background commands
             servers: 3
@@ -18,7 +18,7 @@ final class BackgroundCommandsTest {
     @Test
     void eventsContinueAfterCliServerIsKilled() {
         CompletedRun outcome = CompletedRun.run(
-                HEAD
+                SCENARIO_HEADER
                         + """
                   - {run: nats events --js-advisory --no-srv-advisory --short --filter elected, via: n1}
                   - {kill: n1}
@@ -36,7 +36,8 @@ final class BackgroundCommandsTest {
 
     @Test
     void watchRefreshesAfterAllServersReport() {
-        CompletedRun outcome = CompletedRun.run(HEAD + "  - {run: nats server watch jetstream}\n  - {wait: 35s}\n");
+        CompletedRun outcome =
+                CompletedRun.run(SCENARIO_HEADER + "  - {run: nats server watch jetstream}\n  - {wait: 35s}\n");
         assertThat(outcome.failures()).isEmpty();
         assertThat(outcome.backgroundOutput()
                         .lines()
@@ -47,7 +48,7 @@ final class BackgroundCommandsTest {
     @Test
     void storedMessagesAreReadBeforeNextStep() {
         CompletedRun outcome = CompletedRun.run(
-                HEAD
+                SCENARIO_HEADER
                         + """
                   - {run: "nats pub orders.new 'order {{Count}}' --count 3"}
                   - {run: nats sub --stream ORDERS --raw, expect: ['output of last command contains: order 3']}
@@ -63,7 +64,7 @@ final class BackgroundCommandsTest {
     @Test
     void subscriptionContinuesAfterCliServerIsKilled() {
         CompletedRun outcome = CompletedRun.run(
-                HEAD
+                SCENARIO_HEADER
                         + """
                   - {run: nats consumer add ORDERS C --pull --ack explicit --replicas 3 --defaults}
                   - {run: nats sub --stream ORDERS --durable C --raw, via: n1}
@@ -80,7 +81,7 @@ final class BackgroundCommandsTest {
     @Test
     void batchIsStoredAtomically() {
         CompletedRun outcome = CompletedRun.run(
-                HEAD
+                SCENARIO_HEADER
                         + """
                   - {run: nats stream add BATCH --subjects batch --replicas 3 --allow-batch --defaults}
                   - run: nats pub batch --atomic --force-stdin --send-on newline
@@ -100,7 +101,7 @@ final class BackgroundCommandsTest {
     @Test
     void scheduledMessagesArePublishedOnTimeAcrossLeaderChange() {
         CompletedRun outcome = CompletedRun.run(
-                HEAD
+                SCENARIO_HEADER
                         + """
                   - {run: nats stream add LATER --subjects later.* --replicas 3 --allow-schedules --defaults}
                   - {run: nats sub later.out --all --raw}
@@ -121,7 +122,7 @@ final class BackgroundCommandsTest {
     @Test
     void requestsAreShownWithTheirReplies() {
         CompletedRun outcome = CompletedRun.run(
-                HEAD
+                SCENARIO_HEADER
                         + """
                   - {run: nats sub orders.new --match-replies --raw}
                   - {run: nats request orders.new question}
@@ -137,7 +138,7 @@ final class BackgroundCommandsTest {
     @Test
     void subscriptionEndsAfterRequestedCount() {
         CompletedRun outcome = CompletedRun.run(
-                HEAD
+                SCENARIO_HEADER
                         + """
                   - {run: nats subscribe orders.> --count 2 --subjects-only}
                   - {run: nats subscribe orders.new --queue q --raw}

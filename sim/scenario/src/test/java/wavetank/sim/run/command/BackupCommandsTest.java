@@ -16,28 +16,28 @@ import wavetank.sim.scenario.GroupRef;
 
 /** Tests the stream and account backup and restore commands against simulated servers. */
 final class BackupCommandsTest {
-    private static final String STATE = "stream state ORDERS --json";
+    private static final String STREAM_STATE_COMMAND = "stream state ORDERS --json";
 
-    private final ClusterFixture fixture = ClusterFixture.start(ClusterFixture.FIVE_WITH_ORDERS, 1);
+    private final ClusterFixture fixture = ClusterFixture.start(ClusterFixture.FIVE_SERVERS_WITH_ORDERS, 1);
 
-    private void fill() {
+    private void addMessagesAndConsumer() {
         fixture.nats("pub orders.new text --count 200");
         fixture.nats("consumer add ORDERS PICK --pull --defaults");
     }
 
     private void fillAndBackUp(Path folder) {
-        fill();
+        addMessagesAndConsumer();
         fixture.nats("stream backup ORDERS " + folder + "/orders");
     }
 
-    private String messages(String command) {
+    private String messageCountField(String command) {
         return fixture.nats(command).text().replaceAll("(?s).*(\"messages\": \\d+).*", "$1");
     }
 
     @Test
     void restoredStreamHasItsMessagesAndConsumers(@TempDir Path folder) {
-        fill();
-        String before = messages(STATE);
+        addMessagesAndConsumer();
+        String countBeforeBackup = messageCountField(STREAM_STATE_COMMAND);
         assertThat(fixture.nats("stream backup ORDERS " + folder + "/orders --chunk-size 1K --window-size 2K")
                         .text())
                 .contains(" done! [", "compressed data in ");
@@ -46,7 +46,9 @@ final class BackupCommandsTest {
                         .text())
                 .contains("Restored stream \"ORDERS\" in 0s", "Replicas: 5");
         fixture.advance(Micros.SECOND);
-        assertThat(messages(STATE)).isEqualTo(before).contains("200");
+        assertThat(messageCountField(STREAM_STATE_COMMAND))
+                .isEqualTo(countBeforeBackup)
+                .contains("200");
         assertThat(fixture.nats("consumer ls ORDERS --names").text()).contains("PICK");
     }
 
@@ -85,8 +87,8 @@ final class BackupCommandsTest {
      * this run.
      */
     @Test
-    void restoredConsumerResumesAtItsPosition(@TempDir Path folder) {
-        fill();
+    void restoringPartlyConsumedStreamViolatesNoInvariant(@TempDir Path folder) {
+        addMessagesAndConsumer();
         fixture.nats("consumer next ORDERS PICK --count 120 --ack");
         fixture.nats("consumer next ORDERS PICK --count 3 --no-ack");
         fixture.nats("stream backup ORDERS " + folder + "/orders");
@@ -141,7 +143,7 @@ final class BackupCommandsTest {
     }
 
     @Test
-    void restoringOlderBackupRewindsConsumer(@TempDir Path folder) {
+    void restoringOlderBackupViolatesNoInvariant(@TempDir Path folder) {
         CompletedRun outcome = CompletedRun.run(
                 """
                 scenario: Restore an older backup
@@ -176,19 +178,20 @@ final class BackupCommandsTest {
     }
 
     @Test
-    void accountRestoreOmitsMemoryStreams(@TempDir Path folder) throws IOException {
-        fill();
+    void accountRestoreFailsUntilEmptyMemoryStreamBackupIsRemoved(@TempDir Path folder) throws IOException {
+        addMessagesAndConsumer();
         fixture.nats("stream add VOLATILE --subjects volatile --storage memory --defaults");
         assertThat(fixture.nats("account backup " + folder + "/all --force").text())
                 .contains("Backup Warnings: \n  VOLATILE: memory streams do not support snapshots\n");
         fixture.nats("stream rm ORDERS --force");
         fixture.nats("stream rm VOLATILE --force");
-        String empty = fixture.nats("account restore " + folder + "/all").text();
-        assertThat(empty).endsWith("nats: error: restore failed: unexpected end of JSON input\n");
+        String outputWithEmptyBackup =
+                fixture.nats("account restore " + folder + "/all").text();
+        assertThat(outputWithEmptyBackup).endsWith("nats: error: restore failed: unexpected end of JSON input\n");
         Files.delete(folder.resolve("all/VOLATILE/backup.json"));
         Files.delete(folder.resolve("all/VOLATILE/stream.tar.s2"));
         Files.delete(folder.resolve("all/VOLATILE"));
         fixture.nats("account restore " + folder + "/all");
-        assertThat(messages(STATE)).contains("200");
+        assertThat(messageCountField(STREAM_STATE_COMMAND)).contains("200");
     }
 }

@@ -13,7 +13,7 @@ final class ConsumerCommandsIntegrationTest {
 
     @BeforeAll
     static void publishTenMessages() {
-        fixture = ClusterFixture.start(ClusterFixture.FIVE_WITH_ORDERS, 1);
+        fixture = ClusterFixture.start(ClusterFixture.FIVE_SERVERS_WITH_ORDERS, 1);
         fixture.nats("pub orders.new x --count 10");
         fixture.nats("consumer add ORDERS PINNED --pull --pinned-groups a --defaults");
     }

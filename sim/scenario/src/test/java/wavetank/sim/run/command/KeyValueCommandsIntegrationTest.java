@@ -8,7 +8,7 @@ import wavetank.sim.run.CompletedRun;
 
 /** Tests {@code nats kv} commands against simulated servers, including server failures. */
 final class KeyValueCommandsIntegrationTest {
-    private static final String HEAD =
+    private static final String SCENARIO_HEADER =
             """
             scenario: a bucket
             servers: 3
@@ -18,7 +18,7 @@ final class KeyValueCommandsIntegrationTest {
 
     @Test
     void bucketKeepsKeyHistory() {
-        ClusterFixture fixture = ClusterFixture.start(ClusterFixture.FIVE_WITH_ORDERS, 1);
+        ClusterFixture fixture = ClusterFixture.start(ClusterFixture.FIVE_SERVERS_WITH_ORDERS, 1);
         fixture.nats("kv add CFG --replicas 3 --history 5");
         assertThat(fixture.nats("kv create CFG port 4222").text()).isEqualTo("4222\n");
         assertThat(fixture.nats("kv create CFG port 4223").text()).contains("wrong last sequence: 1: key exists\n");
@@ -38,7 +38,7 @@ final class KeyValueCommandsIntegrationTest {
     @Test
     void putWithoutValueReadsStdin() {
         CompletedRun outcome = CompletedRun.run(
-                HEAD
+                SCENARIO_HEADER
                         + """
                   - {run: nats kv put CFG text, answers: [one, two]}
                   - {run: nats kv get CFG text --raw, expect: ['output of last command contains: two']}
@@ -48,7 +48,7 @@ final class KeyValueCommandsIntegrationTest {
 
     @Test
     void compactRemovesKeysDeletedLongAgo() {
-        ClusterFixture fixture = ClusterFixture.start(ClusterFixture.FIVE_WITH_ORDERS, 1);
+        ClusterFixture fixture = ClusterFixture.start(ClusterFixture.FIVE_SERVERS_WITH_ORDERS, 1);
         fixture.nats("kv add CFG --history 5");
         fixture.nats("kv put CFG old 1");
         fixture.nats("kv del CFG old -f");
@@ -65,7 +65,7 @@ final class KeyValueCommandsIntegrationTest {
     @Test
     void watchMissesNothingWhenItsServersAreKilled() {
         CompletedRun outcome = CompletedRun.run(
-                HEAD
+                SCENARIO_HEADER
                         + """
                   - run: nats kv put CFG port 1
                   - {run: nats kv watch CFG, via: n1, expect: ['output of last command contains: PUT CFG > port']}

@@ -24,10 +24,10 @@ final class NatsCliIntegrationTest {
               - {name: D, subjects: [d], replicas: 1, placed on: [n1-c1]}
             """;
 
-    private final ClusterFixture fixture = ClusterFixture.start(ClusterFixture.FIVE_WITH_ORDERS, 1);
+    private final ClusterFixture fixture = ClusterFixture.start(ClusterFixture.FIVE_SERVERS_WITH_ORDERS, 1);
 
     @Test
-    void emptyListsPrintNull() {
+    void emptyJsonListsPrintNull() {
         fixture.nats("stream rm ORDERS -f");
         assertThat(fixture.nats("stream ls --json").text()).isEqualTo("null\n");
         assertThat(fixture.nats("stream ls --json --names").text()).isEqualTo("null\n");
@@ -45,14 +45,15 @@ final class NatsCliIntegrationTest {
 
     @Test
     void discardPerSubjectRequiresDiscardNewAndLimit() {
-        String add = "stream add T --subjects t --defaults --discard-per-subject";
-        assertThat(fixture.nats(add).text())
+        String addCommand = "stream add T --subjects t --defaults --discard-per-subject";
+        assertThat(fixture.nats(addCommand).text())
                 .isEqualTo(
                         "nats: error: could not create Stream: discard new per subject requires discard new policy to be set (10052)\n");
-        assertThat(fixture.nats(add + " --discard new").text())
+        assertThat(fixture.nats(addCommand + " --discard new").text())
                 .isEqualTo(
                         "nats: error: could not create Stream: discard new per subject requires max msgs per subject > 0 (10052)\n");
-        assertThat(fixture.nats(add + " --discard new --max-msgs-per-subject 3").exit())
+        assertThat(fixture.nats(addCommand + " --discard new --max-msgs-per-subject 3")
+                        .exit())
                 .isZero();
     }
 

@@ -11,7 +11,7 @@ import wavetank.sim.run.ClusterFixture;
 
 /** Tests {@code nats object} commands against simulated servers. */
 final class ObjectCommandsIntegrationTest {
-    private final ClusterFixture fixture = ClusterFixture.start(ClusterFixture.FIVE_WITH_ORDERS, 1);
+    private final ClusterFixture fixture = ClusterFixture.start(ClusterFixture.FIVE_SERVERS_WITH_ORDERS, 1);
 
     /** The file spans several chunks and contains every byte value. */
     @Test

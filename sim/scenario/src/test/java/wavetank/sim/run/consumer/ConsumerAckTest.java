@@ -30,7 +30,7 @@ import wavetank.sim.run.command.SimConnection;
  * and the expected result. Request durations were not captured, so the pauses between steps are estimates.
  */
 final class ConsumerAckTest {
-    private static final Set<String> STATE =
+    private static final Set<String> STATE_FIELDS =
             Set.of("delivered", "ack_floor", "num_ack_pending", "num_redelivered", "num_waiting", "num_pending");
 
     private final ClusterFixture fixture =
@@ -40,31 +40,32 @@ final class ConsumerAckTest {
     /** All messages delivered so far. */
     private final List<Delivery> messages = new ArrayList<>();
 
-    private final List<String> recent = new ArrayList<>();
+    private final List<String> responsesInStep = new ArrayList<>();
 
     private final class RecordingListener implements ResponseListener {
         @Override
         public void onResponse(Headers headers, Payload payload) {
-            recent.add("<" + payload.text() + ">");
+            responsesInStep.add("<" + payload.text() + ">");
         }
 
         @Override
         public void onNoResponders() {
-            recent.add("no responders");
+            responsesInStep.add("no responders");
         }
 
         @Override
         public void onDelivery(Delivery delivery) {
             if (delivery.isStatus()) {
-                recent.add(delivery.headers().get("Status") + " "
+                responsesInStep.add(delivery.headers().get("Status") + " "
                         + delivery.headers().get("Description"));
             } else {
                 messages.add(delivery);
                 String pending = delivery.reply().substring(delivery.reply().lastIndexOf('.') + 1);
                 String size = delivery.headers().get("Nats-Msg-Size");
-                recent.add(delivery.payload().text() + " " + delivery.consumer() + "." + delivery.delivered() + "."
-                        + delivery.streamSeq() + " +" + pending
-                        + (size.isEmpty() ? "" : " {\"Nats-Msg-Size\":\"" + size + "\"}"));
+                responsesInStep.add(
+                        delivery.payload().text() + " " + delivery.consumer() + "." + delivery.delivered() + "."
+                                + delivery.streamSeq() + " +" + pending
+                                + (size.isEmpty() ? "" : " {\"Nats-Msg-Size\":\"" + size + "\"}"));
             }
         }
     }
@@ -81,15 +82,15 @@ final class ConsumerAckTest {
                 RunResources.resource("captured/" + capture + ".tsv").lines().toList();
         for (int i = 0; i < lines.size(); i++) {
             String[] parts = lines.get(i).split("\t", -1);
-            softly.assertThat(step(parts[0], parts[1], parts[2]))
+            softly.assertThat(runStep(parts[0], parts[1], parts[2]))
                     .as(i + 1 + ": " + lines.get(i))
                     .isEqualTo(parts[3]);
         }
         softly.assertAll();
     }
 
-    private String step(String operation, String target, String argument) {
-        recent.clear();
+    private String runStep(String operation, String target, String argument) {
+        responsesInStep.clear();
         switch (operation) {
             case "create" -> {
                 String response = request("$JS.API.CONSUMER.CREATE.O." + target, argument);
@@ -99,7 +100,7 @@ final class ConsumerAckTest {
             case "next" -> {
                 sendRequest("$JS.API.CONSUMER.MSG.NEXT.O." + target, "{\"batch\":" + argument + ",\"no_wait\":true}");
                 fixture.advance(200 * MILLISECOND);
-                return String.join(" ; ", recent);
+                return String.join(" ; ", responsesInStep);
             }
             case "ack" -> {
                 Delivery message = messages.get(Math.floorMod(Integer.parseInt(target), messages.size()));
@@ -109,7 +110,7 @@ final class ConsumerAckTest {
                     messages.remove(messages.size() - 1);
                     return "next";
                 }
-                return recent.stream()
+                return responsesInStep.stream()
                         .filter(text -> text.startsWith("<"))
                         .findFirst()
                         .orElse("none");
@@ -118,7 +119,7 @@ final class ConsumerAckTest {
                 JsonNode info = CapturedJson.parse(request("$JS.API.CONSUMER.INFO.O." + target, ""));
                 ((ObjectNode) info.path("delivered")).remove("last_active");
                 ((ObjectNode) info.path("ack_floor")).remove("last_active");
-                return ((ObjectNode) info).retain(STATE).toString();
+                return ((ObjectNode) info).retain(STATE_FIELDS).toString();
             }
             case "pub" -> {
                 String response = request(target, argument);

@@ -15,7 +15,7 @@ import wavetank.sim.run.captured.CapturedResponseChecker;
  * 2.14.5, the cluster still keeps their assignments.
  */
 final class FailedConsumerAssignmentTest {
-    private static final String NAME = "x".repeat(256);
+    private static final String TOO_LONG_NAME = "x".repeat(256);
 
     @ParameterizedTest
     @CsvSource({"3, long-names", "1, long-names-standalone", "3, shared-queue", "1, shared-queue-standalone"})
@@ -29,20 +29,21 @@ final class FailedConsumerAssignmentTest {
     }
 
     @Test
-    void serversAreUnhealthyUntilConsumerIsDeleted() {
+    void restartedServerIsUnhealthyUntilConsumerIsDeleted() {
         ClusterFixture fixture = cluster(3);
         SimServer first = fixture.server("n1-c1");
         fixture.request(first, "$JS.API.STREAM.CREATE.S", "{\"name\":\"S\",\"num_replicas\":3}");
         fixture.request(
                 first,
-                "$JS.API.CONSUMER.CREATE.S." + NAME,
-                "{\"stream_name\":\"S\",\"config\":{\"name\":\"" + NAME + "\",\"durable_name\":\"" + NAME + "\"}}");
+                "$JS.API.CONSUMER.CREATE.S." + TOO_LONG_NAME,
+                "{\"stream_name\":\"S\",\"config\":{\"name\":\"" + TOO_LONG_NAME + "\",\"durable_name\":\""
+                        + TOO_LONG_NAME + "\"}}");
         fixture.kill(first);
         fixture.run().cluster().start(first);
         fixture.advance(20 * SECOND);
         assertThat(health(fixture, first))
                 .contains("consumer assignment error: consumer name is too long, maximum allowed is 255 (10102)");
-        fixture.request(first, "$JS.API.CONSUMER.DELETE.S." + NAME, "");
+        fixture.request(first, "$JS.API.CONSUMER.DELETE.S." + TOO_LONG_NAME, "");
         assertThat(health(fixture, first)).contains("\"status\":\"ok\"");
     }
 

@@ -14,7 +14,7 @@ import wavetank.sim.run.captured.CapturedJson;
  */
 final class OfflineConsumersTest {
     private final ClusterFixture fixture = ClusterFixture.start(
-            ClusterFixture.FIVE
+            ClusterFixture.FIVE_SERVERS
                     + """
                     meta leader: n1-c1
                     streams: [{name: ONE, subjects: [one.*], replicas: 1, placed on: [n5-c1], consumers: [{name: D}, {name: E}]}]

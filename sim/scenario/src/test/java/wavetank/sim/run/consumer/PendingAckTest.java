@@ -45,9 +45,9 @@ final class PendingAckTest {
      */
     @ParameterizedTest
     @CsvSource({"1, true", "3, false"})
-    void killedServerLosesMostRecentAcks(int replicas, boolean losesAcks) {
+    void killingLeaderLosesRecentAcksOnlyIfUnreplicated(int replicas, boolean losesAcks) {
         ClusterFixture fixture = ClusterFixture.start(
-                ClusterFixture.FIVE
+                ClusterFixture.FIVE_SERVERS
                         + """
                         streams:
                           - {name: ORDERS, subjects: [orders.>], replicas: 3, messages: 20 x 10B, consumers: [{name: W, ack: explicit, replicas: %d}]}

@@ -69,9 +69,9 @@ final class PullResponsesTest {
             boolean isPull = !parts[0].contains(".");
             String subject = isPull ? "$JS.API.CONSUMER.MSG.NEXT.O." + parts[0] : parts[0];
             ResponseCollector responses = new ResponseCollector();
-            long request = client.request(subject, Headers.NONE, Payload.of(parts[1]), responses);
+            long requestId = client.request(subject, Headers.NONE, Payload.of(parts[1]), responses);
             fixture.advance(isPull ? RESPONSE_WINDOW : SECOND);
-            client.cancelRequest(request);
+            client.cancelRequest(requestId);
             if (isPull) {
                 softly.assertThat(String.join(" ; ", responses.texts)).as(line).isEqualTo(parts[2]);
             }

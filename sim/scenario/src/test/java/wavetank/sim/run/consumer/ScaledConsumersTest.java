@@ -12,11 +12,11 @@ import wavetank.sim.scenario.GroupRef;
 
 /** Tests consumer updates that change the replica count. */
 final class ScaledConsumersTest {
-    private static final GroupRef W = new GroupRef.Consumer("ORDERS", "W");
+    private static final GroupRef CONSUMER = new GroupRef.Consumer("ORDERS", "W");
 
     private static ClusterFixture startCluster(int replicas, long seed) {
         return ClusterFixture.start(
-                ClusterFixture.FIVE
+                ClusterFixture.FIVE_SERVERS
                         + """
                         streams:
                           - {name: ORDERS, subjects: [orders.>], replicas: 3, placed on: [n1-c1, n2-c1, n3-c1], messages: 20 x 10B,
@@ -26,7 +26,7 @@ final class ScaledConsumersTest {
                 seed);
     }
 
-    private static String update(ClusterFixture fixture, int replicas) {
+    private static String updateReplicas(ClusterFixture fixture, int replicas) {
         return fixture.request(
                 fixture.server("n4-c1"),
                 "$JS.API.CONSUMER.DURABLE.CREATE.ORDERS.W",
@@ -34,11 +34,11 @@ final class ScaledConsumersTest {
                         + "\"num_replicas\":" + replicas + "}}");
     }
 
-    private static List<String> rows(ClusterFixture fixture, String part) {
+    private static List<String> consumerInfoLines(ClusterFixture fixture, String substring) {
         return fixture.nats("consumer info ORDERS W")
                 .text()
                 .lines()
-                .filter(line -> line.contains(part))
+                .filter(line -> line.contains(substring))
                 .map(String::strip)
                 .toList();
     }
@@ -48,15 +48,21 @@ final class ScaledConsumersTest {
     void scaleUpKeepsDeliveryState(long seed) {
         ClusterFixture fixture = startCluster(1, seed);
         fixture.nats("consumer next ORDERS W --count 7 --ack");
-        String leader = fixture.leaderOf(W).name();
-        assertThat(update(fixture, 3)).contains("\"num_replicas\":3").doesNotContain("\"error\"");
+        String leader = fixture.leaderOf(CONSUMER).name();
+        assertThat(updateReplicas(fixture, 3)).contains("\"num_replicas\":3").doesNotContain("\"error\"");
         fixture.advance(10 * SECOND);
-        assertThat(rows(fixture, "Replica:")).hasSize(2).allMatch(row -> row.contains("current"));
-        assertThat(rows(fixture, "Leader:")).singleElement().asString().contains(leader);
-        assertThat(rows(fixture, "Raft Group:")).singleElement().asString().contains("C-R3F-");
+        assertThat(consumerInfoLines(fixture, "Replica:")).hasSize(2).allMatch(row -> row.contains("current"));
+        assertThat(consumerInfoLines(fixture, "Leader:"))
+                .singleElement()
+                .asString()
+                .contains(leader);
+        assertThat(consumerInfoLines(fixture, "Raft Group:"))
+                .singleElement()
+                .asString()
+                .contains("C-R3F-");
         fixture.nats("consumer cluster step-down ORDERS W");
         fixture.advance(2 * SECOND);
-        assertThat(rows(fixture, "Unprocessed Messages:")).containsExactly("Unprocessed Messages: 13");
+        assertThat(consumerInfoLines(fixture, "Unprocessed Messages:")).containsExactly("Unprocessed Messages: 13");
     }
 
     @ParameterizedTest
@@ -64,17 +70,20 @@ final class ScaledConsumersTest {
     void scaleDownKeepsLeader(long seed) {
         ClusterFixture fixture = startCluster(3, seed);
         fixture.nats("consumer next ORDERS W --count 7 --ack");
-        String leader = fixture.leaderOf(W).name();
-        assertThat(update(fixture, 1)).contains("\"num_replicas\":1").doesNotContain("\"error\"");
+        String leader = fixture.leaderOf(CONSUMER).name();
+        assertThat(updateReplicas(fixture, 1)).contains("\"num_replicas\":1").doesNotContain("\"error\"");
         fixture.advance(10 * SECOND);
-        assertThat(rows(fixture, "Replica:")).isEmpty();
-        assertThat(rows(fixture, "Leader:")).singleElement().asString().contains(leader);
-        assertThat(rows(fixture, "Raft Group:")).allMatch(row -> row.contains("C-R1F-"));
-        assertThat(rows(fixture, "Unprocessed Messages:")).containsExactly("Unprocessed Messages: 13");
+        assertThat(consumerInfoLines(fixture, "Replica:")).isEmpty();
+        assertThat(consumerInfoLines(fixture, "Leader:"))
+                .singleElement()
+                .asString()
+                .contains(leader);
+        assertThat(consumerInfoLines(fixture, "Raft Group:")).allMatch(row -> row.contains("C-R1F-"));
+        assertThat(consumerInfoLines(fixture, "Unprocessed Messages:")).containsExactly("Unprocessed Messages: 13");
     }
 
     @Test
     void rejectsMoreReplicasThanStream() {
-        assertThat(update(startCluster(1, 1), 5)).contains("\"err_code\":10126");
+        assertThat(updateReplicas(startCluster(1, 1), 5)).contains("\"err_code\":10126");
     }
 }

@@ -19,7 +19,7 @@ import wavetank.sim.scenario.GroupRef;
 
 /** Tests the status messages that waiting pull requests receive when the consumer's leader goes away. */
 final class WaitingPullsTest {
-    private static final String SCENARIO = ClusterFixture.FIVE
+    private static final String SCENARIO = ClusterFixture.FIVE_SERVERS
             + """
             meta leader: n5-c1
             streams:

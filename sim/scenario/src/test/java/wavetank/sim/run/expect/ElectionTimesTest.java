@@ -9,15 +9,15 @@ import wavetank.sim.run.CompletedRun;
 
 /** Tests how expectations measure the time until a group has a new leader. */
 final class ElectionTimesTest {
-    private static final String HEAD =
+    private static final String SCENARIO_HEADER =
             """
             scenario: ORDERS loses its leader
             servers: 5
             streams: [{name: ORDERS, subjects: [orders], replicas: 5, leader: n1}]
             """;
 
-    private static CompletedRun run(String timeline, String expected) {
-        return CompletedRun.run(HEAD + "timeline: [" + timeline + "]\nexpect: [" + expected + "]\n");
+    private static CompletedRun run(String timeline, String expectations) {
+        return CompletedRun.run(SCENARIO_HEADER + "timeline: [" + timeline + "]\nexpect: [" + expectations + "]\n");
     }
 
     /** The election timeout is 4 to 9 s, so the 10 s expectation holds and the two 4 s expectations fail. */

@@ -7,7 +7,7 @@ import wavetank.sim.run.CompletedRun;
 
 /** Tests the {@code replicas of STREAM: equal} expectation. */
 final class EqualReplicasTest {
-    private static final String HEAD =
+    private static final String SCENARIO_HEADER =
             """
             scenario: n1 misses a message
             servers: 3
@@ -23,7 +23,7 @@ final class EqualReplicasTest {
     @Test
     void restartedReplicaGetsTimeToCatchUp() {
         CompletedRun outcome = CompletedRun.run(
-                HEAD
+                SCENARIO_HEADER
                         + """
                         timeline: [{at: 5s, io error: {servers: n1, file: raft log, op: write}}, {at: 6s, kill: n1, for: 1s}]
                         run for: 20.0007s
@@ -34,7 +34,7 @@ final class EqualReplicasTest {
 
     @Test
     void isolatedReplicaIsNotEqual() {
-        CompletedRun outcome = CompletedRun.run(HEAD.replace("50/s", "50/s, publishers: 3")
+        CompletedRun outcome = CompletedRun.run(SCENARIO_HEADER.replace("50/s", "50/s, publishers: 3")
                 + "timeline: [{at: 1s, isolate: n1}]\nrun for: 3s\nsettle: no\n");
         assertThat(outcome.failures()).singleElement().asString().startsWith("replicas of ORDERS: equal: ");
     }

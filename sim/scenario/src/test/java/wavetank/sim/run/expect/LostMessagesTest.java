@@ -15,7 +15,7 @@ import wavetank.sim.scenario.file.ScenarioReader;
 
 /** Tests which acknowledged messages a run counts as lost. */
 final class LostMessagesTest {
-    private static final String INTERIOR_LIMIT_REMOVAL =
+    private static final String REMOVAL_BY_SUBJECT_LIMIT =
             """
             scenario: a stream keeps the last message of each subject
             servers: 1
@@ -26,7 +26,7 @@ final class LostMessagesTest {
             expect: [lost: 0]
             """;
 
-    private static final String INTERIOR_WORK_QUEUE_REMOVAL =
+    private static final String REMOVAL_BY_WORK_QUEUE_ACK =
             """
             scenario: a work queue keeps a message that no consumer matches
             servers: 3
@@ -37,7 +37,7 @@ final class LostMessagesTest {
             expect: [lost: 0]
             """;
 
-    private static final String DELETED =
+    private static final String EXPLICIT_DELETION =
             """
             scenario: messages are deleted one by one
             servers: 3
@@ -49,7 +49,7 @@ final class LostMessagesTest {
             """;
 
     @ParameterizedTest
-    @ValueSource(strings = {INTERIOR_LIMIT_REMOVAL, INTERIOR_WORK_QUEUE_REMOVAL, DELETED})
+    @ValueSource(strings = {REMOVAL_BY_SUBJECT_LIMIT, REMOVAL_BY_WORK_QUEUE_ACK, EXPLICIT_DELETION})
     void removedMessagesAreNotLost(String scenario) {
         assertThat(CompletedRun.run(scenario).failures()).isEmpty();
     }
@@ -57,7 +57,11 @@ final class LostMessagesTest {
     @Test
     void removedMessagesAreNotLostWithChecksDisabled() {
         RunResult result = new ScenarioRun(
-                        ScenarioReader.read("test.yaml", DELETED), 1, CliStyle.MODERN, new RecordingOutput(), false)
+                        ScenarioReader.read("test.yaml", EXPLICIT_DELETION),
+                        1,
+                        CliStyle.MODERN,
+                        new RecordingOutput(),
+                        false)
                 .run(OptionalLong.empty());
         assertThat(result.lost()).isZero();
         assertThat(result.unmetCount()).isZero();

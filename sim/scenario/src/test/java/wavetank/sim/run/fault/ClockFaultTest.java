@@ -12,7 +12,7 @@ import wavetank.sim.scenario.file.ScenarioReader;
 
 /** Checks that clock faults affect message timestamps but never cause elections. */
 final class ClockFaultTest {
-    private static final String HEAD =
+    private static final String SCENARIO_HEADER =
             """
             scenario: clocks
             servers: 3
@@ -23,7 +23,7 @@ final class ClockFaultTest {
     @Test
     void messageTimestampComesFromLeaderClock() {
         CompletedRun outcome = CompletedRun.run(
-                HEAD
+                SCENARIO_HEADER
                         + """
                 timeline:
                   - {at: 5s, clock: {target: n1, skew: 10m}, for: 10s}
@@ -40,7 +40,7 @@ final class ClockFaultTest {
     @Test
     void rejectsSubMillisecondStrobeAndExcessiveDrift() {
         for (String setting : List.of("strobe: {amplitude: 1s, period: 1us}", "drift: 2000")) {
-            String text = HEAD + "timeline: [{at: 5s, clock: {target: n1, " + setting + "}}]\n";
+            String text = SCENARIO_HEADER + "timeline: [{at: 5s, clock: {target: n1, " + setting + "}}]\n";
             assertThatThrownBy(() -> ScenarioRun.requireSupported(ScenarioReader.read("clock.yaml", text)))
                     .isInstanceOf(ScenarioException.class)
                     .hasMessage("clock.yaml:5:12: 'clock n1' is not supported with these parameters"
@@ -51,7 +51,7 @@ final class ClockFaultTest {
     @Test
     void jumpStrobeAndDriftCauseNoElectionOrLoss() {
         CompletedRun outcome = CompletedRun.run(
-                HEAD
+                SCENARIO_HEADER
                         + """
                 workload: [{publish: {to: orders.new, rate: 50/s}}]
                 timeline:

@@ -12,7 +12,7 @@ import wavetank.sim.scenario.file.ScenarioReader;
 
 /** Checks that a disk budget leaves each group an intact majority, and that faults are unrestricted without one. */
 final class DiskFaultBudgetTest {
-    private static final String HEAD =
+    private static final String SCENARIO_HEADER =
             """
             scenario: disk fault budget
             servers: 3
@@ -23,7 +23,7 @@ final class DiskFaultBudgetTest {
     /** Returns the servers that each disk fault damaged, in order. */
     private static List<List<String>> damagedServers(String yaml) {
         RecordingOutput recorder = new RecordingOutput();
-        new ScenarioRun(ScenarioReader.read("budget.yaml", HEAD + yaml), 1, CliStyle.MODERN, recorder)
+        new ScenarioRun(ScenarioReader.read("budget.yaml", SCENARIO_HEADER + yaml), 1, CliStyle.MODERN, recorder)
                 .run(OptionalLong.empty());
         assertThat(recorder.failures()).isEmpty();
         return recorder.faults().stream()

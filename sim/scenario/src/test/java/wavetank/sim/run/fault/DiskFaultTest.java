@@ -14,7 +14,7 @@ import wavetank.sim.scenario.file.ScenarioReader;
  * {@code textbook} profile repairs it.
  */
 final class DiskFaultTest {
-    private static final String HEAD =
+    private static final String BIT_FLIP_SCENARIO =
             """
             scenario: flipped bits
             servers: 3
@@ -27,25 +27,27 @@ final class DiskFaultTest {
 
     @Test
     void replicaWithMissingMessagesIsReportedCurrent() {
-        assertThat(CompletedRun.run(HEAD + "run for: 60s\nallow: [D2, D5]\nexpect: [ORDERS is current]\n")
+        assertThat(CompletedRun.run(BIT_FLIP_SCENARIO + "run for: 60s\nallow: [D2, D5]\nexpect: [ORDERS is current]\n")
                         .failures())
                 .isEmpty();
-        assertThat(CompletedRun.run(HEAD + "run for: 60s\nallow: [D2, D5]\nexpect: ['replicas of ORDERS: equal']\n")
+        assertThat(CompletedRun.run(BIT_FLIP_SCENARIO
+                                + "run for: 60s\nallow: [D2, D5]\nexpect: ['replicas of ORDERS: equal']\n")
                         .failures())
                 .isNotEmpty();
     }
 
     @Test
     void textbookProfileResyncsDamagedReplica() {
-        assertThat(CompletedRun.run(HEAD + "server: textbook\nrun for: 2m\nexpect: ['replicas of ORDERS: equal']\n")
+        assertThat(CompletedRun.run(BIT_FLIP_SCENARIO
+                                + "server: textbook\nrun for: 2m\nexpect: ['replicas of ORDERS: equal']\n")
                         .failures())
                 .isEmpty();
     }
 
     @Test
     void unsupportedFaultIsRejectedWithItsLocation() {
-        String text = HEAD + "  - misdirect: {servers: n2, file: peers file}\n";
-        assertThatThrownBy(() -> ScenarioRun.requireSupported(ScenarioReader.read("flip.yaml", text)))
+        String yaml = BIT_FLIP_SCENARIO + "  - misdirect: {servers: n2, file: peers file}\n";
+        assertThatThrownBy(() -> ScenarioRun.requireSupported(ScenarioReader.read("flip.yaml", yaml)))
                 .isInstanceOf(ScenarioException.class)
                 .hasMessage("flip.yaml:8:5: 'misdirect peers file of n2' is not supported with these parameters"
                         + " (supported alternative: misdirect: {servers: n2, file: raft log})");
@@ -110,7 +112,7 @@ final class DiskFaultTest {
      */
     @Test
     void consumerReceivesMessagesThatReuseLostSequences() {
-        String text =
+        String yaml =
                 """
                 scenario: a stream loses its tail
                 server: %s
@@ -127,22 +129,22 @@ final class DiskFaultTest {
                 run for: 30s
                 allow: [C1, C2, C3, C4, D2, D6, L3]
                 """;
-        assertThat(CompletedRun.run(text.formatted("2.14.5", "")).failures()).isEmpty();
-        assertThat(CompletedRun.run(text.formatted("2.12.1", ", expect: [command fails]"))
+        assertThat(CompletedRun.run(yaml.formatted("2.14.5", "")).failures()).isEmpty();
+        assertThat(CompletedRun.run(yaml.formatted("2.12.1", ", expect: [command fails]"))
                         .failures())
                 .isEmpty();
     }
 
     @Test
     void streamMetaCorruptionIsRejectedOnStandaloneServer() {
-        String text =
+        String yaml =
                 """
                 scenario: standalone server
                 servers: 1
                 streams: [{name: ORDERS, subjects: [orders.>]}]
                 timeline: [{at: 1s, flip bits: {servers: n1, file: stream meta}}]
                 """;
-        assertThat(CompletedRun.run(text).failures())
+        assertThat(CompletedRun.run(yaml).failures())
                 .singleElement()
                 .asString()
                 .contains("corrupt stream metadata is not simulated on a standalone server");

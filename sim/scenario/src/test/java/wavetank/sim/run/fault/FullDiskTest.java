@@ -10,44 +10,45 @@ import wavetank.sim.run.CompletedRun;
 
 /** Tests a server with a full disk, as observed with nats-server 2.14.5 on a small file system. */
 final class FullDiskTest {
-    private static final String THREE = "scenario: three servers\nservers: 3\nmeta leader: n1\n";
+    private static final String THREE_SERVERS = "scenario: three servers\nservers: 3\nmeta leader: n1\n";
 
     private final ClusterFixture fixture = ClusterFixture.start(
-            THREE
+            THREE_SERVERS
                     + """
                     streams:
                       - {name: ORDERS, subjects: [orders.>], replicas: 3, leader: n1}
                       - {name: SINGLE, subjects: [single], replicas: 1, placed on: [n3]}
                     """,
             1);
-    private final SimServer full = fixture.server("n3");
+    private final SimServer fullDiskServer = fixture.server("n3");
 
     private String publish(String subject) {
         return fixture.request(fixture.server("n1"), subject, "hello");
     }
 
     private String health() {
-        String all = fixture.request(full, "admin", "$SYS.REQ.SERVER.PING.HEALTHZ", "{\"server_name\":\"n3\"}");
-        return all.substring(all.indexOf("\"data\""));
+        String response =
+                fixture.request(fullDiskServer, "admin", "$SYS.REQ.SERVER.PING.HEALTHZ", "{\"server_name\":\"n3\"}");
+        return response.substring(response.indexOf("\"data\""));
     }
 
     @Test
     void singleReplicaStreamStopsAcknowledgingUntilRestart() {
-        fixture.run().cluster().setDiskFull(full, true);
+        fixture.run().cluster().setDiskFull(fullDiskServer, true);
         assertThat(publish("single")).doesNotContain("seq");
-        fixture.run().cluster().setDiskFull(full, false);
+        fixture.run().cluster().setDiskFull(fullDiskServer, false);
         assertThat(publish("single")).doesNotContain("seq");
         assertThat(health()).contains("\"status\":\"ok\"");
-        fixture.run().cluster().stop(full);
+        fixture.run().cluster().stop(fullDiskServer);
         fixture.advance(SECOND);
-        fixture.run().cluster().start(full);
+        fixture.run().cluster().start(fullDiskServer);
         fixture.advance(10 * SECOND);
         assertThat(publish("single")).contains("\"seq\":1");
     }
 
     @Test
     void writeFailureDisablesJetStreamButKeepsAssignment() {
-        fixture.run().cluster().setDiskFull(full, true);
+        fixture.run().cluster().setDiskFull(fullDiskServer, true);
         assertThat(publish("orders.new")).contains("\"seq\":1");
         fixture.advance(SECOND);
         assertThat(health()).contains("JetStream not enabled (10076)");
@@ -58,7 +59,7 @@ final class FullDiskTest {
     @Test
     void diskStaysFullUntilLastFaultEnds() {
         CompletedRun outcome = CompletedRun.run(
-                THREE
+                THREE_SERVERS
                         + """
                         streams: [{name: SINGLE, subjects: [single], replicas: 1, placed on: [n3]}]
                         timeline:

@@ -12,7 +12,7 @@ import wavetank.sim.run.CompletedRun;
 
 /** Tests the network faults available in scenario files. */
 final class NetworkFaultTest {
-    private static final String LOAD =
+    private static final String HEAVY_LOAD_SCENARIO =
             """
             scenario: a network with faults
             servers: 3
@@ -21,14 +21,14 @@ final class NetworkFaultTest {
             """;
 
     /** A faster scenario for faults whose effect does not depend on the load. */
-    private static final String LIGHT_LOAD = LOAD.replace("200/s", "10/s");
+    private static final String LIGHT_LOAD_SCENARIO = HEAVY_LOAD_SCENARIO.replace("200/s", "10/s");
 
     private static void assertPasses(String yaml) {
-        assertPasses(LOAD, yaml);
+        assertPasses(HEAVY_LOAD_SCENARIO, yaml);
     }
 
-    private static void assertPasses(String load, String yaml) {
-        assertThat(CompletedRun.run(load + yaml).failures()).isEmpty();
+    private static void assertPasses(String baseScenario, String yaml) {
+        assertThat(CompletedRun.run(baseScenario + yaml).failures()).isEmpty();
     }
 
     @Test
@@ -99,18 +99,19 @@ final class NetworkFaultTest {
     /** The publisher and the stream are both on n1, so only the client connection can separate them. */
     @Test
     void isolatedServerLosesClientsUnlessTheyAreKept() {
-        String isolated = LOAD.replace("replicas: 3", "replicas: 1")
+        String scenarioTemplate = HEAVY_LOAD_SCENARIO.replace("replicas: 3", "replicas: 1")
                 + """
                 run for: 12s
                 timeline: [{at: 5s, isolate: {target: n1, %s}, for: 3s}]
                 expect: ['lost: 0', 'publish errors: 0', 'max publish latency: %s']
                 """;
         for (String option : List.of("direction: both", "direction: from", "direction: to")) {
-            assertThat(CompletedRun.run(isolated.formatted(option, ">= 2900ms")).failures())
+            assertThat(CompletedRun.run(scenarioTemplate.formatted(option, ">= 2900ms"))
+                            .failures())
                     .as(option)
                     .isEmpty();
         }
-        assertThat(CompletedRun.run(isolated.formatted("clients: keep", "<= 100ms"))
+        assertThat(CompletedRun.run(scenarioTemplate.formatted("clients: keep", "<= 100ms"))
                         .failures())
                 .isEmpty();
     }
@@ -121,13 +122,13 @@ final class NetworkFaultTest {
      */
     @Test
     void clientsOfResetServerReconnectElsewhere() {
-        String reset = LOAD.replace("leader: n1", "leader: n2")
+        String scenario = HEAVY_LOAD_SCENARIO.replace("leader: n1", "leader: n2")
                 + """
                 run for: 20s
                 timeline: [{at: 5s, isolate: {target: n1, mode: reset}, for: 14s}]
                 expect: ['lost: 0', 'publish errors: <= 500', 'max publish latency: <= 6s']
                 """;
-        assertThat(CompletedRun.run(reset).failures()).isEmpty();
+        assertThat(CompletedRun.run(scenario).failures()).isEmpty();
     }
 
     @Test
@@ -155,7 +156,7 @@ final class NetworkFaultTest {
     @Test
     void messageWhoseAcknowledgmentIsDroppedIsStoredOnce() {
         assertPasses(
-                LIGHT_LOAD,
+                LIGHT_LOAD_SCENARIO,
                 """
                 run for: 20s
                 timeline: [{at: 5s, drop: {messages: [puback], probability: 0.2}, for: 5s}]
@@ -166,7 +167,7 @@ final class NetworkFaultTest {
     @Test
     void droppedRequestsTimeOut() {
         assertPasses(
-                LIGHT_LOAD,
+                LIGHT_LOAD_SCENARIO,
                 """
                 run for: 25s
                 timeline:
@@ -182,12 +183,12 @@ final class NetworkFaultTest {
     /** The meta leader gets no response about streams led by other servers. */
     @Test
     void droppedMetaRequestsMakeStreamsInaccessible() {
-        String streams =
-                LOAD.replace("leader: n1}", "leader: n1}, {name: BILLS, subjects: [bills], replicas: 3, leader: n2}");
+        String twoStreamScenario = HEAVY_LOAD_SCENARIO.replace(
+                "leader: n1}", "leader: n1}, {name: BILLS, subjects: [bills], replicas: 3, leader: n2}");
         String timeline = "timeline: [{at: 1s, %s}, {run: nats stream report}]\nrun for: 10s\n";
-        CompletedRun dropped = CompletedRun.run(streams + timeline.formatted("drop: [meta-request]"));
+        CompletedRun dropped = CompletedRun.run(twoStreamScenario + timeline.formatted("drop: [meta-request]"));
         assertThat(dropped.output("nats stream report")).contains("Inaccessib");
-        CompletedRun healthy = CompletedRun.run(streams + timeline.formatted("mark: nothing"));
+        CompletedRun healthy = CompletedRun.run(twoStreamScenario + timeline.formatted("mark: nothing"));
         assertThat(healthy.output("nats stream report"))
                 .contains("ORDERS", "BILLS")
                 .doesNotContain("Inaccessib");
@@ -196,45 +197,45 @@ final class NetworkFaultTest {
     /** n1 stays partitioned and its replica lags. The other servers must elect a leader and make progress. */
     @Test
     void serversOutsideCoreAreNotHealed() {
-        String text =
+        String yaml =
                 """
                 timeline: [{at: 1s, partition: [[n1], [n2, n3]]}]
                 run for: 20s
                 settle: {core: [n2, n3]}
                 expect: ['lost: 0', replica n1 of ORDERS lags by at least 10]
                 """;
-        assertPasses(LIGHT_LOAD, text);
-        assertThat(CompletedRun.run(LIGHT_LOAD + text.replace("settle: {core: [n2, n3]}\n", ""))
+        assertPasses(LIGHT_LOAD_SCENARIO, yaml);
+        assertThat(CompletedRun.run(LIGHT_LOAD_SCENARIO + yaml.replace("settle: {core: [n2, n3]}\n", ""))
                         .failures())
                 .hasSize(1);
     }
 
     @Test
-    void resetDisconnectsImmediatelyButBlackholeAfterThreePings() {
+    void resetDisconnectsAtOnceButBlackholeOnlyAfterThreePings() {
         String partition = "partition [[n1], [n2, n3]] --mode ";
-        assertThat(connectedAfter(partition + "reset", SECOND)).isFalse();
-        assertThat(connectedAfter(partition + "blackhole", 59 * SECOND)).isTrue();
-        assertThat(connectedAfter(partition + "blackhole", 91 * SECOND)).isFalse();
+        assertThat(isConnectedAfter(partition + "reset", SECOND)).isFalse();
+        assertThat(isConnectedAfter(partition + "blackhole", 59 * SECOND)).isTrue();
+        assertThat(isConnectedAfter(partition + "blackhole", 91 * SECOND)).isFalse();
     }
 
     /** No other traffic is lost, so the servers reconnect at once and stay connected for three more ping intervals. */
     @Test
     void unansweredPingsCloseConnection() {
         for (String fault : List.of("drop ping", "drop pong")) {
-            assertThat(connectedAfter(fault, 89 * SECOND)).as(fault).isTrue();
-            assertThat(connectedAfter(fault, 90 * SECOND + SECOND / 2))
+            assertThat(isConnectedAfter(fault, 89 * SECOND)).as(fault).isTrue();
+            assertThat(isConnectedAfter(fault, 90 * SECOND + SECOND / 2))
                     .as(fault)
                     .isFalse();
-            assertThat(connectedAfter(fault, 92 * SECOND)).as(fault).isTrue();
+            assertThat(isConnectedAfter(fault, 92 * SECOND)).as(fault).isTrue();
         }
-        assertThat(connectedAfter("drop ping --probability 0.1", 90 * SECOND + SECOND / 2))
+        assertThat(isConnectedAfter("drop ping --probability 0.1", 90 * SECOND + SECOND / 2))
                 .isTrue();
     }
 
     @Test
     void healingServerUndoesEveryKindOfNetworkFault() {
         for (String fault : List.of("partition n1", "partition n2 n3", "isolate n1", "slow n1 -> n2 --latency 5s")) {
-            ClusterFixture fixture = ClusterFixture.start(LOAD, 1);
+            ClusterFixture fixture = ClusterFixture.start(HEAVY_LOAD_SCENARIO, 1);
             fixture.run().execute(fixture.run().parseLine("test", 1, fault).entry());
             fixture.run().execute(fixture.run().parseLine("test", 2, "heal n1").entry());
             SimCluster cluster = fixture.run().cluster();
@@ -249,8 +250,8 @@ final class NetworkFaultTest {
      * Returns whether n1 is connected to n2 {@code micros} after the fault starts. Also asserts that they reconnect
      * after healing.
      */
-    private static boolean connectedAfter(String fault, long micros) {
-        ClusterFixture fixture = ClusterFixture.start(LOAD, 1);
+    private static boolean isConnectedAfter(String fault, long micros) {
+        ClusterFixture fixture = ClusterFixture.start(HEAVY_LOAD_SCENARIO, 1);
         fixture.run().execute(fixture.run().parseLine("test", 1, fault).entry());
         fixture.advance(micros);
         SimCluster cluster = fixture.run().cluster();

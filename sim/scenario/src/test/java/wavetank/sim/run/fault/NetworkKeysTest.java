@@ -11,10 +11,10 @@ import wavetank.sim.scenario.file.ScenarioReader;
 
 /** Checks that a setting that has no effect on a kind of link is rejected with its location. */
 final class NetworkKeysTest {
-    private static final String HEAD = "scenario: network keys\nservers: 3\n";
+    private static final String SCENARIO_HEADER = "scenario: network keys\nservers: 3\n";
 
     private static void check(String line) {
-        ScenarioRun.requireSupported(ScenarioReader.read("invalid.yaml", HEAD + line + "\n"));
+        ScenarioRun.requireSupported(ScenarioReader.read("invalid.yaml", SCENARIO_HEADER + line + "\n"));
     }
 
     @ParameterizedTest

@@ -8,7 +8,7 @@ import wavetank.sim.run.CompletedRun;
 
 /** Checks that overlapping faults on one server end independently. */
 final class OverlappingFaultsTest {
-    private static final String ORDERS =
+    private static final String SCENARIO_HEADER =
             """
             scenario: several faults at once
             servers: 3
@@ -16,15 +16,15 @@ final class OverlappingFaultsTest {
             workload: [{publish: {to: orders.new, rate: 10/s}}]
             """;
 
-    private static String replica(String timeline) {
-        CompletedRun outcome = CompletedRun.run(ORDERS + timeline);
+    private static String replicaLineOfN3(String timeline) {
+        CompletedRun outcome = CompletedRun.run(SCENARIO_HEADER + timeline);
         return outcome.lines("nats stream info ORDERS", "Replica: n3").get(0);
     }
 
     @Test
     void overlappingOverloadsEndIndependently() {
         assertThat(
-                        replica(
+                        replicaLineOfN3(
                                 """
                         timeline:
                           - {at: 5s, overload: {target: n3, factor: 10}, for: 30s}
@@ -38,7 +38,7 @@ final class OverlappingFaultsTest {
     @Test
     void freeingDiskDoesNotResumePausedServer() {
         assertThat(
-                        replica(
+                        replicaLineOfN3(
                                 """
                         timeline:
                           - {at: 5s, fill disk: n3, for: 10s}
@@ -66,7 +66,7 @@ final class OverlappingFaultsTest {
     @Test
     void expectationDoesNotDelayLaterEntries() {
         CompletedRun outcome = CompletedRun.run(
-                ORDERS
+                SCENARIO_HEADER
                         + """
                         timeline:
                           - {at: 5s, isolate: n3}

@@ -24,7 +24,7 @@ import wavetank.sim.scenario.file.ScenarioReader;
  * {@code sync_interval: always}. {@code JepsenFindingsTest} covers the loss rates and the other Jepsen findings.
  */
 final class PowerFailureTest {
-    private static final String RACK = "09-rack-power-loss.yaml";
+    private static final String RACK_POWER_LOSS_FILE = "09-rack-power-loss.yaml";
 
     private final RecordingOutput recorder = new RecordingOutput();
 
@@ -50,7 +50,7 @@ final class PowerFailureTest {
 
     @Test
     void rackPowerLossLosesAcknowledgedMessages() {
-        RunResult result = run(example(RACK), 4);
+        RunResult result = run(example(RACK_POWER_LOSS_FILE), 4);
         assertThat(result.lost()).isPositive();
         assertThat(result.verdict()).as("%s", recorder.failures()).isEqualTo(RunResult.Verdict.PASS);
         assertThat(result.anomalies())
@@ -61,7 +61,7 @@ final class PowerFailureTest {
 
     @Test
     void rackThatSyncsEveryWriteLosesNothing() {
-        RunResult result = run(withSyncAlways(example(RACK)), 2);
+        RunResult result = run(withSyncAlways(example(RACK_POWER_LOSS_FILE)), 2);
         assertThat(result.verdict()).as("%s", recorder.failures()).isEqualTo(RunResult.Verdict.PASS);
         assertThat(result.lost()).isZero();
         assertThat(result.anomalies()).isEmpty();
@@ -69,8 +69,10 @@ final class PowerFailureTest {
 
     @Test
     void lossThatIsNotAllowedFailsRun() {
-        String strict = example(RACK).replaceFirst("(?m)^allow: .*$", "").replaceFirst("(?m)^expect: .*$", "");
-        RunResult result = run(strict, 2);
+        String scenarioWithoutAllowList = example(RACK_POWER_LOSS_FILE)
+                .replaceFirst("(?m)^allow: .*$", "")
+                .replaceFirst("(?m)^expect: .*$", "");
+        RunResult result = run(scenarioWithoutAllowList, 2);
         assertThat(result.verdict()).isEqualTo(RunResult.Verdict.FAIL);
         assertThat(recorder.anomalies()).isNotEmpty().noneMatch(Anomaly::allowed);
     }

@@ -9,10 +9,10 @@ import wavetank.sim.run.CompletedRun;
 
 /** Checks that the end of a fault does not undo later actions on the same server. */
 final class SuccessiveFaultsTest {
-    private static final String HEAD = "scenario: faults of one server\nservers: 3\nsettle: no\ntimeline:\n";
+    private static final String SCENARIO_HEADER = "scenario: faults of one server\nservers: 3\nsettle: no\ntimeline:\n";
 
     private static CompletedRun run(String timeline) {
-        return CompletedRun.run(HEAD + timeline);
+        return CompletedRun.run(SCENARIO_HEADER + timeline);
     }
 
     /** The last timeline entry fails if the server has recovered too early. */
@@ -25,7 +25,8 @@ final class SuccessiveFaultsTest {
         "kill, start, pause, resume",
         "lame duck, restart, kill, start"
     })
-    void endOfFaultLeavesLaterFaultActive(String first, String firstRecovery, String second, String secondRecovery) {
+    void endOfFaultLeavesLaterFaultActive(
+            String firstFault, String firstRecovery, String secondFault, String secondRecovery) {
         CompletedRun outcome = run(
                 """
                   - {at: 5s, %s: n1, for: 10s}
@@ -33,7 +34,7 @@ final class SuccessiveFaultsTest {
                   - {at: 9s, %s: n1}
                   - {at: 17s, %s: n1}
                 """
-                        .formatted(first, firstRecovery, second, secondRecovery));
+                        .formatted(firstFault, firstRecovery, secondFault, secondRecovery));
         assertThat(outcome.failures()).isEmpty();
     }
 
@@ -54,7 +55,7 @@ final class SuccessiveFaultsTest {
     }
 
     @Test
-    void untouchedServersRestartWhenFaultEnds() {
+    void endOfFaultRestartsOnlyServersWithoutLaterActions() {
         CompletedRun outcome = run(
                 """
                   - {at: 5s, kill: [n1, n2], for: 10s}

@@ -11,7 +11,7 @@ import wavetank.sim.scenario.file.ScenarioReader;
 
 /** Checks that the alternative suggested for an unsupported action is itself supported. */
 final class UnsupportedHintsTest {
-    private static final String HEAD =
+    private static final String SCENARIO_HEADER =
             """
             scenario: unsupported actions
             servers: 3
@@ -19,7 +19,7 @@ final class UnsupportedHintsTest {
             """;
 
     private static void check(String line) {
-        ScenarioRun.requireSupported(ScenarioReader.read("unsupported.yaml", HEAD + line + "\n"));
+        ScenarioRun.requireSupported(ScenarioReader.read("unsupported.yaml", SCENARIO_HEADER + line + "\n"));
     }
 
     private static String suggestionFor(String line) {

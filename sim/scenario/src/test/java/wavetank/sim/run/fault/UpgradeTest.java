@@ -7,15 +7,15 @@ import wavetank.sim.run.CompletedRun;
 
 /** Tests mixed-version clusters and servers with a long recovery time. */
 final class UpgradeTest {
-    private static final String HEAD =
+    private static final String SCENARIO_HEADER =
             """
             scenario: upgrade
             servers: 3
             streams: [{name: ORDERS, subjects: [orders.>], replicas: 3, messages: 100 x 100B}]
             """;
 
-    private static long countServers(String version, CompletedRun outcome, int run) {
-        return outcome.output(run, "nats server list")
+    private static long countServers(String version, CompletedRun outcome, int executionNumber) {
+        return outcome.output(executionNumber, "nats server list")
                 .lines()
                 .filter(line -> line.contains(version))
                 .count();
@@ -24,7 +24,7 @@ final class UpgradeTest {
     @Test
     void rollingUpgradeChangesReportedVersions() {
         CompletedRun outcome = CompletedRun.run(
-                HEAD
+                SCENARIO_HEADER
                         + """
                 server: 2.12.1
                 timeline:
@@ -49,7 +49,7 @@ final class UpgradeTest {
      */
     @Test
     void serverBehavesAsItsOwnVersion() {
-        String damaged = HEAD
+        String scenarioTemplate = SCENARIO_HEADER
                 + """
                 timeline:
                   - {at: 1s, %s}
@@ -60,17 +60,17 @@ final class UpgradeTest {
                 run for: 30s
                 allow: [D2, D5, M1, M2, S4, L1]
                 """;
-        assertThat(CompletedRun.run(damaged.formatted("upgrade: {target: n2, to: 2.12.1}"))
+        assertThat(CompletedRun.run(scenarioTemplate.formatted("upgrade: {target: n2, to: 2.12.1}"))
                         .failures())
                 .isEmpty();
-        assertThat(CompletedRun.run(damaged.formatted("restart: n2")).failures())
+        assertThat(CompletedRun.run(scenarioTemplate.formatted("restart: n2")).failures())
                 .isNotEmpty();
     }
 
     @Test
     void textbookProfileCannotBeUpgraded() {
-        CompletedRun outcome =
-                CompletedRun.run(HEAD + "server: textbook\ntimeline: [{at: 1s, upgrade: {target: n1, to: 2.14.5}}]\n");
+        CompletedRun outcome = CompletedRun.run(
+                SCENARIO_HEADER + "server: textbook\ntimeline: [{at: 1s, upgrade: {target: n1, to: 2.14.5}}]\n");
         assertThat(outcome.failures())
                 .singleElement()
                 .asString()
@@ -79,7 +79,7 @@ final class UpgradeTest {
 
     @Test
     void serverIsUnavailableDuringRecovery() {
-        String recovering = HEAD
+        String scenarioTemplate = SCENARIO_HEADER
                 + """
                 timeline:
                   - {at: 1s, stop: n2}
@@ -87,9 +87,9 @@ final class UpgradeTest {
                   - {after: %s, run: nats server list}
                 run for: 1m
                 """;
-        assertThat(countServers("2.14.5", CompletedRun.run(recovering.formatted("18s")), 1))
+        assertThat(countServers("2.14.5", CompletedRun.run(scenarioTemplate.formatted("18s")), 1))
                 .isEqualTo(2);
-        assertThat(countServers("2.14.5", CompletedRun.run(recovering.formatted("22s")), 1))
+        assertThat(countServers("2.14.5", CompletedRun.run(scenarioTemplate.formatted("22s")), 1))
                 .isEqualTo(3);
     }
 }

@@ -23,7 +23,7 @@ final class PermanentLossTest {
                 .run(OptionalLong.empty());
     }
 
-    private static List<Invariant> violatedInvariants(String yaml) {
+    private static List<Invariant> anomalyInvariants(String yaml) {
         String text =
                 """
                 scenario: permanent loss
@@ -38,7 +38,7 @@ final class PermanentLossTest {
     @Test
     void detectsPermanentlyLeaderlessMetaGroup() {
         assertThat(
-                        violatedInvariants(
+                        anomalyInvariants(
                                 """
                         timeline: [{at: 10s, kill: all}, {wipe: [n1, n2]}, {start: [n1, n2]}]
                         settle: {leave down: n3}
@@ -50,7 +50,7 @@ final class PermanentLossTest {
     @Test
     void detectsStreamLostWithMetaLog() {
         assertThat(
-                        violatedInvariants(
+                        anomalyInvariants(
                                 """
                         timeline:
                           - {at: 10s, kill: [n1, n2]}

@@ -28,9 +28,9 @@ class AdministrationUnderFaultsTest {
      * Number of runs per jqwik try, each with its own timeline and seed. {@code -Dadministration.runs=100} gives over a
      * thousand runs.
      */
-    private static final int RUNS = Integer.getInteger("administration.runs", 1);
+    private static final int RUNS_PER_TRY = Integer.getInteger("administration.runs", 1);
 
-    private static final String CLUSTER =
+    private static final String SCENARIO_HEADER =
             """
             scenario: Administration under faults
             server: textbook
@@ -158,13 +158,13 @@ class AdministrationUnderFaultsTest {
     @Tag("slow")
     void textbookProfileViolatesNoInvariant(@ForAll("timelines") List<String> timeline, @ForAll("seeds") long seed) {
         assertNoViolation(timeline, seed);
-        for (int run = 1; run < RUNS; run++) {
+        for (int run = 1; run < RUNS_PER_TRY; run++) {
             assertNoViolation(timelines().sample(), seeds().sample());
         }
     }
 
     private static void assertNoViolation(List<String> timeline, long seed) {
-        String text = CLUSTER + String.join("", timeline);
+        String text = SCENARIO_HEADER + String.join("", timeline);
         RecordingOutput recorder = new RecordingOutput();
         new ScenarioRun(ScenarioReader.read("found.yaml", text), seed, CliStyle.MODERN, recorder)
                 .run(OptionalLong.empty());

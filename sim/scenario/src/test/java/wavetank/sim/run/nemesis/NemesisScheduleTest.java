@@ -46,7 +46,7 @@ final class NemesisScheduleTest {
         return scheduled;
     }
 
-    private static Set<NemesisSpec.FaultType> faults(List<NemesisSchedule.ScheduledFault> scheduled) {
+    private static Set<NemesisSpec.FaultType> faultTypes(List<NemesisSchedule.ScheduledFault> scheduled) {
         Set<NemesisSpec.FaultType> faults = EnumSet.noneOf(NemesisSpec.FaultType.class);
         scheduled.forEach(fault -> faults.add(fault.fault()));
         return faults;
@@ -74,23 +74,23 @@ final class NemesisScheduleTest {
                 .sum();
         long expected = 100 * (UNTIL - 10 * SECOND) / (5 * SECOND);
         assertThat(count).isBetween(expected * 95 / 100, expected * 105 / 100);
-        assertThat(faults(scheduledFaults(1, false))).containsExactlyElementsOf(FAULT_KINDS);
+        assertThat(faultTypes(scheduledFaults(1, false))).containsExactlyElementsOf(FAULT_KINDS);
     }
 
     /** Each seed omits some kinds of fault, so that the others occur more often. */
     @Test
     void swarmVariesFaultsAndRatesBySeed() {
         Set<Set<NemesisSpec.FaultType>> subsets = new HashSet<>();
-        int few = 0;
-        int many = 0;
+        int seedsWithFewFaults = 0;
+        int seedsWithManyFaults = 0;
         for (long seed = 0; seed < 200; seed++) {
             List<NemesisSchedule.ScheduledFault> scheduled = scheduledFaults(seed, true);
-            subsets.add(faults(scheduled));
-            few += scheduled.size() < 30 ? 1 : 0;
-            many += scheduled.size() > 300 ? 1 : 0;
+            subsets.add(faultTypes(scheduled));
+            seedsWithFewFaults += scheduled.size() < 30 ? 1 : 0;
+            seedsWithManyFaults += scheduled.size() > 300 ? 1 : 0;
         }
         assertThat(subsets).hasSizeGreaterThanOrEqualTo(15);
-        assertThat(few).isPositive();
-        assertThat(many).isPositive();
+        assertThat(seedsWithFewFaults).isPositive();
+        assertThat(seedsWithManyFaults).isPositive();
     }
 }

@@ -26,7 +26,7 @@ import wavetank.sim.scenario.yaml.YamlReader;
 import wavetank.sim.scenario.yaml.YamlWriter;
 
 final class NemesisTest {
-    private static final String FIVE =
+    private static final String SCENARIO_HEADER =
             """
             scenario: Five servers and a nemesis
             servers: 5
@@ -35,7 +35,7 @@ final class NemesisTest {
             """;
 
     private static Scenario scenario(String nemesis) {
-        return ScenarioReader.read("nemesis.yaml", FIVE + nemesis + "\n");
+        return ScenarioReader.read("nemesis.yaml", SCENARIO_HEADER + nemesis + "\n");
     }
 
     @Test
@@ -83,32 +83,33 @@ final class NemesisTest {
         RecordingOutput recorder = new RecordingOutput();
         RunResult result = new ScenarioRun(scenario, 1, CliStyle.MODERN, recorder).run(OptionalLong.empty());
         assertThat(result.verdict()).isEqualTo(RunResult.Verdict.PASS);
-        long cut = recorder.faults().stream().filter(f -> !f.undone()).count();
-        assertThat(cut).isGreaterThan(5).isEqualTo(result.faults());
-        assertThat(recorder.faults()).hasSize((int) (2 * cut));
+        long cutCount = recorder.faults().stream().filter(f -> !f.undone()).count();
+        assertThat(cutCount).isGreaterThan(5).isEqualTo(result.faults());
+        assertThat(recorder.faults()).hasSize((int) (2 * cutCount));
     }
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12})
     void injectedFaultsCanBeWrittenOutAndReplayed(long seed) {
-        String all = Arrays.stream(NemesisSpec.FaultType.values())
+        String faultKeywords = Arrays.stream(NemesisSpec.FaultType.values())
                 .filter(fault -> fault != NemesisSpec.FaultType.CUT_GATEWAY)
                 .map(NemesisSpec.FaultType::keyword)
                 .collect(Collectors.joining(", "));
-        String text = FIVE + "nemesis: {faults: [" + all + "], every: 2s, recover: 7s, most at once: 3}\n";
+        String text = SCENARIO_HEADER + "nemesis: {faults: [" + faultKeywords
+                + "], every: 2s, recover: 7s, most at once: 3}\n";
         ScenarioRun randomRun =
                 new ScenarioRun(ScenarioReader.read("nemesis.yaml", text), seed, CliStyle.MODERN, new NoOpOutput());
-        RunResult first = randomRun.run(OptionalLong.empty());
+        RunResult original = randomRun.run(OptionalLong.empty());
 
         YamlNode root = YamlReader.read("nemesis.yaml", text).orElseThrow();
         YamlNode faults = YamlWriter.blockList(
                 randomRun.injectedFaults().stream().map(FaultWriter::toNode).toList(), root.context());
-        String written = YamlWriter.write(root, List.of("nemesis"), Map.of("faults", faults));
+        String writtenYaml = YamlWriter.write(root, List.of("nemesis"), Map.of("faults", faults));
         RunResult replayed = new ScenarioRun(
-                        ScenarioReader.read("written.yaml", written), seed, CliStyle.MODERN, new NoOpOutput())
+                        ScenarioReader.read("written.yaml", writtenYaml), seed, CliStyle.MODERN, new NoOpOutput())
                 .run(OptionalLong.empty());
 
-        assertThat(replayed.faults()).isEqualTo(first.faults());
-        assertThat(replayed.digest()).as("%s", written).isEqualTo(first.digest());
+        assertThat(replayed.faults()).isEqualTo(original.faults());
+        assertThat(replayed.digest()).as("%s", writtenYaml).isEqualTo(original.digest());
     }
 }

@@ -9,7 +9,7 @@ import wavetank.sim.scenario.GroupRef;
 
 /** Tests the {@code $JS.API.ACCOUNT} endpoints: moving a stream, cancelling a move and purging an account. */
 final class AccountAdminApiTest {
-    private static final String SCENARIO = ClusterFixture.FIVE
+    private static final String SCENARIO = ClusterFixture.FIVE_SERVERS
             + """
             meta leader: n5-c1
             streams:
@@ -17,8 +17,8 @@ final class AccountAdminApiTest {
                  messages: 10 x 10B, consumers: [{name: W}, {name: ONE, replicas: 1, leader: n2-c1}]}
             """;
     private static final GroupRef ORDERS = new GroupRef.Stream("ORDERS");
-    private static final String MOVE = "$JS.API.ACCOUNT.STREAM.MOVE.APP.ORDERS";
-    private static final String CANCEL = "$JS.API.ACCOUNT.STREAM.CANCEL_MOVE.APP.ORDERS";
+    private static final String MOVE_SUBJECT = "$JS.API.ACCOUNT.STREAM.MOVE.APP.ORDERS";
+    private static final String CANCEL_SUBJECT = "$JS.API.ACCOUNT.STREAM.CANCEL_MOVE.APP.ORDERS";
 
     private final ClusterFixture fixture = ClusterFixture.start(SCENARIO, 1);
 
@@ -28,7 +28,7 @@ final class AccountAdminApiTest {
 
     @Test
     void moveVacatesNamedServerWithoutLoss() {
-        String response = request("admin", MOVE, "{\"server\":\"n1-c1\"}");
+        String response = request("admin", MOVE_SUBJECT, "{\"server\":\"n1-c1\"}");
         assertThat(response).contains("stream_update_response").contains("\"messages\":10");
         fixture.await(
                 "the end of the move",
@@ -38,34 +38,37 @@ final class AccountAdminApiTest {
         fixture.advance(5 * SECOND);
         String info = request("app", "$JS.API.STREAM.INFO.ORDERS", "");
         assertThat(info).contains("\"messages\":10").doesNotContain("n1-c1");
-        String one = request("app", "$JS.API.CONSUMER.INFO.ORDERS.ONE", "");
-        assertThat(one).contains("\"name\":\"ONE\"").doesNotContain("error").doesNotContain("n1-c1");
+        String consumerInfo = request("app", "$JS.API.CONSUMER.INFO.ORDERS.ONE", "");
+        assertThat(consumerInfo)
+                .contains("\"name\":\"ONE\"")
+                .doesNotContain("error")
+                .doesNotContain("n1-c1");
     }
 
     @Test
     void cancelledMoveRestoresOriginalPeers() {
-        request("admin", MOVE, "{\"server\":\"n1-c1\"}");
-        String cancelled = request("admin", CANCEL, "");
-        assertThat(cancelled).contains("stream_update_response").doesNotContain("error");
+        request("admin", MOVE_SUBJECT, "{\"server\":\"n1-c1\"}");
+        String cancelResponse = request("admin", CANCEL_SUBJECT, "");
+        assertThat(cancelResponse).contains("stream_update_response").doesNotContain("error");
         fixture.advance(20 * SECOND);
         assertThat(fixture.run().inspector().peers(ORDERS))
                 .containsExactlyInAnyOrder(fixture.server("n1-c1"), fixture.server("n2-c1"), fixture.server("n3-c1"));
         assertThat(request("app", "$JS.API.STREAM.INFO.ORDERS", "")).contains("\"messages\":10");
-        assertThat(request("admin", CANCEL, ""))
+        assertThat(request("admin", CANCEL_SUBJECT, ""))
                 .contains("stream move not in progress")
                 .contains("10129");
     }
 
     @Test
     void invalidMoveIsRejectedWithErrorCode() {
-        assertThat(request("admin", MOVE, "{\"server\":\"n9-c1\"}")).contains("10044");
-        assertThat(request("admin", MOVE, "{\"server\":\"n4-c1\"}")).contains("10040");
+        assertThat(request("admin", MOVE_SUBJECT, "{\"server\":\"n9-c1\"}")).contains("10044");
+        assertThat(request("admin", MOVE_SUBJECT, "{\"server\":\"n4-c1\"}")).contains("10040");
         assertThat(request("admin", "$JS.API.ACCOUNT.STREAM.MOVE.APP.NONE", "{\"server\":\"n1-c1\"}"))
                 .contains("10059");
-        assertThat(request("admin", MOVE, "{\"tags\":[\"moon\"]}"))
+        assertThat(request("admin", MOVE_SUBJECT, "{\"tags\":[\"moon\"]}"))
                 .contains("10005")
                 .contains("tags not matched ['moon']");
-        assertThat(request("admin", CANCEL, "")).contains("10129");
+        assertThat(request("admin", CANCEL_SUBJECT, "")).contains("10129");
     }
 
     @Test

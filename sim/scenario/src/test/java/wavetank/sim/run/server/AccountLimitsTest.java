@@ -19,7 +19,7 @@ final class AccountLimitsTest {
                 + "accounts: [{name: APP, users: [{user: app, password: app}], limits: {" + limits + "}}]\n";
     }
 
-    private static String create(ClusterFixture fixture, String name, String extraFields) {
+    private static String createStream(ClusterFixture fixture, String name, String extraFields) {
         return fixture.request(
                 fixture.server("n1-c1"),
                 "$JS.API.STREAM.CREATE." + name,
@@ -64,20 +64,20 @@ final class AccountLimitsTest {
     @Test
     void streamReservationsCountTowardAccountLimit() {
         ClusterFixture fixture = ClusterFixture.start(scenario("max_file: 1MiB, max_memory: 64KiB", ""), 1);
-        assertThat(create(fixture, "A", ",\"max_bytes\":262144,\"num_replicas\":3"))
+        assertThat(createStream(fixture, "A", ",\"max_bytes\":262144,\"num_replicas\":3"))
                 .contains("did_create");
-        assertThat(create(fixture, "B", ",\"max_bytes\":262145"))
+        assertThat(createStream(fixture, "B", ",\"max_bytes\":262145"))
                 .contains("insufficient storage resources available")
                 .contains("10047");
-        assertThat(create(fixture, "C", ",\"max_bytes\":65537,\"storage\":\"memory\""))
+        assertThat(createStream(fixture, "C", ",\"max_bytes\":65537,\"storage\":\"memory\""))
                 .contains("10028");
-        assertThat(create(fixture, "B", ",\"max_bytes\":262144")).contains("did_create");
+        assertThat(createStream(fixture, "B", ",\"max_bytes\":262144")).contains("did_create");
     }
 
     @Test
     void messageExceedingAccountLimitIsRejected() {
         ClusterFixture fixture = ClusterFixture.start(scenario("max_memory: 1KiB", ""), 1);
-        assertThat(create(fixture, "M", ",\"storage\":\"memory\"")).contains("did_create");
+        assertThat(createStream(fixture, "M", ",\"storage\":\"memory\"")).contains("did_create");
         assertThat(fixture.request(fixture.server("n1-c1"), "M.x", "x".repeat(600)))
                 .contains("\"seq\":1");
         fixture.advance(SECOND);
@@ -90,7 +90,7 @@ final class AccountLimitsTest {
     @Test
     void everyReplicaCountsTowardAccountLimit() {
         ClusterFixture fixture = ClusterFixture.start(scenario("max_file: 200KB", ""), 1);
-        assertThat(create(fixture, "R", ",\"num_replicas\":3")).contains("did_create");
+        assertThat(createStream(fixture, "R", ",\"num_replicas\":3")).contains("did_create");
         assertThat(fixture.request(fixture.server("n1-c1"), "R.x", "x".repeat(40_000)))
                 .contains("\"seq\":1");
         fixture.advance(SECOND);
@@ -107,19 +107,21 @@ final class AccountLimitsTest {
         // 10 GiB of file storage, 1 GiB of memory
         ClusterFixture fixture =
                 ClusterFixture.start("scenario: server capacity\nclusters: [{name: C1, servers: 3}]\n", 1);
-        String update = "$JS.API.STREAM.UPDATE.";
-        String big = "{\"name\":\"BIG\",\"num_replicas\":3,\"max_bytes\":";
-        assertThat(create(fixture, "BIG", ",\"num_replicas\":3,\"max_bytes\":6000000000"))
+        String updateSubjectPrefix = "$JS.API.STREAM.UPDATE.";
+        String bigConfigPrefix = "{\"name\":\"BIG\",\"num_replicas\":3,\"max_bytes\":";
+        assertThat(createStream(fixture, "BIG", ",\"num_replicas\":3,\"max_bytes\":6000000000"))
                 .contains("did_create");
-        assertThat(fixture.request(fixture.server("n1-c1"), update + "BIG", big + "11000000000}"))
+        assertThat(fixture.request(
+                        fixture.server("n1-c1"), updateSubjectPrefix + "BIG", bigConfigPrefix + "11000000000}"))
                 .contains("10047");
-        assertThat(fixture.request(fixture.server("n1-c1"), update + "BIG", big + "10000000000}"))
+        assertThat(fixture.request(
+                        fixture.server("n1-c1"), updateSubjectPrefix + "BIG", bigConfigPrefix + "10000000000}"))
                 .doesNotContain("error");
-        assertThat(create(fixture, "MEM", ",\"storage\":\"memory\",\"max_bytes\":1000"))
+        assertThat(createStream(fixture, "MEM", ",\"storage\":\"memory\",\"max_bytes\":1000"))
                 .contains("did_create");
         assertThat(fixture.request(
                         fixture.server("n1-c1"),
-                        update + "MEM",
+                        updateSubjectPrefix + "MEM",
                         "{\"name\":\"MEM\",\"storage\":\"memory\",\"max_bytes\":2000000000}"))
                 .contains("10028");
     }
@@ -129,15 +131,15 @@ final class AccountLimitsTest {
     void deletingStreamReleasesItsReservationPromptly() {
         ClusterFixture fixture =
                 ClusterFixture.start("scenario: server capacity\nclusters: [{name: C1, servers: 3}]\n", 1);
-        assertThat(create(fixture, "A", ",\"num_replicas\":3,\"max_bytes\":6000000000"))
+        assertThat(createStream(fixture, "A", ",\"num_replicas\":3,\"max_bytes\":6000000000"))
                 .contains("did_create");
         fixture.advance(2 * SECOND);
-        assertThat(create(fixture, "B", ",\"num_replicas\":3,\"max_bytes\":6000000000"))
+        assertThat(createStream(fixture, "B", ",\"num_replicas\":3,\"max_bytes\":6000000000"))
                 .contains("10005");
         assertThat(fixture.request(fixture.server("n1-c1"), "$JS.API.STREAM.DELETE.A", ""))
                 .contains("success");
         fixture.advance(1_100 * MILLISECOND);
-        assertThat(create(fixture, "B", ",\"num_replicas\":3,\"max_bytes\":6000000000"))
+        assertThat(createStream(fixture, "B", ",\"num_replicas\":3,\"max_bytes\":6000000000"))
                 .contains("did_create");
     }
 
@@ -145,12 +147,13 @@ final class AccountLimitsTest {
     @Test
     void batchMessageThatExceedsAccountLimitIsRejected() {
         ClusterFixture fixture = ClusterFixture.start(scenario("max_memory: 1KiB", ""), 1);
-        assertThat(create(fixture, "M", ",\"storage\":\"memory\",\"allow_atomic\":true"))
+        assertThat(createStream(fixture, "M", ",\"storage\":\"memory\",\"allow_atomic\":true"))
                 .contains("did_create");
         SimConnection connection = new SimConnection(
                 fixture.run().cluster(), fixture.run().cluster().connect(fixture.server("n1-c1"), "APP", "app"));
-        Headers first = Headers.of("Nats-Batch-Id", "b").with("Nats-Batch-Sequence", "1");
-        CliConnection.RequestResult response = connection.request("M.x", first, Payload.of("x".repeat(2_000)), SECOND);
+        Headers firstBatchHeaders = Headers.of("Nats-Batch-Id", "b").with("Nats-Batch-Sequence", "1");
+        CliConnection.RequestResult response =
+                connection.request("M.x", firstBatchHeaders, Payload.of("x".repeat(2_000)), SECOND);
         assertThat(((CliConnection.RequestResult.Success) response)
                         .message()
                         .payload()
@@ -161,8 +164,8 @@ final class AccountLimitsTest {
     @Test
     void accountLimitCapsConsumerCount() {
         ClusterFixture fixture = ClusterFixture.start(scenario("max_consumers: 1", ""), 1);
-        assertThat(create(fixture, "A", ",\"max_consumers\":2")).contains("10026");
-        assertThat(create(fixture, "A", "")).contains("did_create");
+        assertThat(createStream(fixture, "A", ",\"max_consumers\":2")).contains("10026");
+        assertThat(createStream(fixture, "A", "")).contains("did_create");
         String body = "{\"stream_name\":\"A\",\"config\":{\"durable_name\":\"%s\",\"ack_policy\":\"explicit\"}}";
         assertThat(fixture.request(fixture.server("n1-c1"), "$JS.API.CONSUMER.CREATE.A.X", body.formatted("X")))
                 .doesNotContain("error");
@@ -174,7 +177,7 @@ final class AccountLimitsTest {
     @Test
     void accountLimitCapsMaxAckPending() {
         ClusterFixture fixture = ClusterFixture.start(scenario("max_ack_pending: 100", ""), 1);
-        assertThat(create(fixture, "A", "")).contains("did_create");
+        assertThat(createStream(fixture, "A", "")).contains("did_create");
         String body = "{\"stream_name\":\"A\",\"config\":{\"durable_name\":\"X\",\"ack_policy\":\"explicit\"%s}}";
         assertThat(fixture.request(
                         fixture.server("n1-c1"),
@@ -189,8 +192,8 @@ final class AccountLimitsTest {
     @Test
     void consumerExceedingMaxHaAssetsIsRejected() {
         ClusterFixture fixture = ClusterFixture.start(scenario("", "config: {max_ha_assets: 2}\n"), 1);
-        assertThat(create(fixture, "A", ",\"num_replicas\":3")).contains("did_create");
-        assertThat(create(fixture, "B", ",\"num_replicas\":3")).contains("did_create");
+        assertThat(createStream(fixture, "A", ",\"num_replicas\":3")).contains("did_create");
+        assertThat(createStream(fixture, "B", ",\"num_replicas\":3")).contains("did_create");
         fixture.advance(15 * SECOND);
         String body = "{\"stream_name\":\"A\",\"config\":{\"durable_name\":\"X\",\"ack_policy\":\"explicit\"%s}}";
         assertThat(fixture.request(fixture.server("n1-c1"), "$JS.API.CONSUMER.CREATE.A.X", body.formatted("")))
@@ -204,8 +207,8 @@ final class AccountLimitsTest {
     @Test
     void streamExceedingMaxHaAssetsIsRejectedAndRemoved() {
         ClusterFixture fixture = ClusterFixture.start(scenario("", "config: {max_ha_assets: 1}\n"), 1);
-        assertThat(create(fixture, "A", ",\"num_replicas\":3")).contains("did_create");
-        assertThat(create(fixture, "B", ",\"num_replicas\":3"))
+        assertThat(createStream(fixture, "A", ",\"num_replicas\":3")).contains("did_create");
+        assertThat(createStream(fixture, "B", ",\"num_replicas\":3"))
                 .contains("system limit reached")
                 .contains("10049");
         fixture.advance(SECOND);

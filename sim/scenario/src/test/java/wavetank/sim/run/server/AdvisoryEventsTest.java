@@ -23,7 +23,7 @@ import wavetank.sim.scenario.GroupRef;
 final class AdvisoryEventsTest {
     private static final JsonMapper JSON = JsonMapper.builder().build();
     private static final String PREFIX = "$JS.EVENT.ADVISORY.";
-    private static final GroupRef ADV = new GroupRef.Stream("ADV");
+    private static final GroupRef STREAM = new GroupRef.Stream("ADV");
 
     /** An event and the account that received it. */
     private record ReceivedEvent(String account, String subject, JsonNode event) {
@@ -34,7 +34,7 @@ final class AdvisoryEventsTest {
         }
     }
 
-    private final ClusterFixture fixture = ClusterFixture.start(ClusterFixture.FIVE, 1);
+    private final ClusterFixture fixture = ClusterFixture.start(ClusterFixture.FIVE_SERVERS, 1);
     private final List<ReceivedEvent> received = new ArrayList<>();
 
     private void subscribe() {
@@ -88,11 +88,11 @@ final class AdvisoryEventsTest {
         return received.stream().map(ReceivedEvent::summary).toList();
     }
 
-    private JsonNode event(String text) {
+    private JsonNode event(String summary) {
         return received.stream()
-                .filter(event -> event.summary().equals(text))
+                .filter(event -> event.summary().equals(summary))
                 .findFirst()
-                .orElseThrow(() -> new AssertionError(text + " not among " + summaries()))
+                .orElseThrow(() -> new AssertionError(summary + " not among " + summaries()))
                 .event();
     }
 
@@ -113,7 +113,7 @@ final class AdvisoryEventsTest {
         JsonNode elected = event("APP STREAM.LEADER_ELECTED.ADV");
         assertThat(elected.propertyNames()).containsExactly("type", "id", "timestamp", "stream", "leader", "replicas");
         assertThat(elected.path("leader").asString())
-                .isEqualTo(fixture.leaderOf(ADV).name());
+                .isEqualTo(fixture.leaderOf(STREAM).name());
         assertThat(elected.path("replicas").size()).as("includes the leader").isEqualTo(3);
         JsonNode systemCopy = event("$SYS STREAM.LEADER_ELECTED.ADV");
         assertThat(systemCopy.path("account").asString()).isEqualTo("APP");
@@ -139,15 +139,15 @@ final class AdvisoryEventsTest {
         received.clear();
         fixture.request(fixture.server("n2-c1"), "admin", "$JS.API.META.LEADER.STEPDOWN", "{}");
         fixture.advance(3 * SECOND);
-        JsonNode system = event("$SYS API $JS.API.META.LEADER.STEPDOWN");
-        assertThat(system.path("client").isEmpty())
+        JsonNode systemAudit = event("$SYS API $JS.API.META.LEADER.STEPDOWN");
+        assertThat(systemAudit.path("client").isEmpty())
                 .as("a system account request carries no client info")
                 .isTrue();
-        assertThat(system.path("request").asString()).isEqualTo("{}");
-        JsonNode domain = event("$SYS DOMAIN.LEADER_ELECTED");
-        assertThat(domain.path("leader").asString()).as("a peer id").hasSize(8);
-        assertThat(domain.path("replicas").size()).isEqualTo(5);
-        assertThat(domain.path("cluster").asString()).isEqualTo("C1");
+        assertThat(systemAudit.path("request").asString()).isEqualTo("{}");
+        JsonNode leaderElected = event("$SYS DOMAIN.LEADER_ELECTED");
+        assertThat(leaderElected.path("leader").asString()).as("a peer id").hasSize(8);
+        assertThat(leaderElected.path("replicas").size()).isEqualTo(5);
+        assertThat(leaderElected.path("cluster").asString()).isEqualTo("C1");
     }
 
     @Test
@@ -161,33 +161,34 @@ final class AdvisoryEventsTest {
                         "APP CONSUMER.LEADER_ELECTED.ADV.CON",
                         "APP API $JS.API.CONSUMER.DURABLE.CREATE.ADV.CON",
                         "APP CONSUMER.CREATED.ADV.CON");
-        step("$JS.API.CONSUMER.PAUSE.ADV.CON", "{\"pause_until\":\"2030-01-01T00:00:00Z\"}");
+        requestAndCollectEvents("$JS.API.CONSUMER.PAUSE.ADV.CON", "{\"pause_until\":\"2030-01-01T00:00:00Z\"}");
         assertThat(summaries())
                 .as("the consumer leader repeats the create response")
                 .containsExactlyInAnyOrder(
                         "APP API $JS.API.CONSUMER.PAUSE.ADV.CON",
                         "APP API $JS.API.CONSUMER.DURABLE.CREATE.ADV.CON",
                         "APP CONSUMER.PAUSE.ADV.CON");
-        step("$JS.API.STREAM.LEADER.STEPDOWN.ADV", "");
+        requestAndCollectEvents("$JS.API.STREAM.LEADER.STEPDOWN.ADV", "");
         assertThat(summaries())
                 .containsExactly(
                         "APP API $JS.API.STREAM.LEADER.STEPDOWN.ADV",
                         "$SYS STREAM.LEADER_ELECTED.ADV",
                         "APP STREAM.LEADER_ELECTED.ADV");
-        step("$JS.API.STREAM.UPDATE.ADV", "{\"name\":\"ADV\",\"subjects\":[\"adv.>\"],\"num_replicas\":5}");
+        requestAndCollectEvents(
+                "$JS.API.STREAM.UPDATE.ADV", "{\"name\":\"ADV\",\"subjects\":[\"adv.>\"],\"num_replicas\":5}");
         assertThat(summaries())
                 .contains("APP STREAM.UPDATED.ADV", "APP API $JS.API.STREAM.UPDATE.ADV")
                 .doesNotContain("APP STREAM.LEADER_ELECTED.ADV");
         assertThat(summaries().indexOf("APP STREAM.UPDATED.ADV"))
                 .isLessThan(summaries().indexOf("APP API $JS.API.STREAM.UPDATE.ADV"));
-        step("$JS.API.CONSUMER.DELETE.ADV.CON", "");
+        requestAndCollectEvents("$JS.API.CONSUMER.DELETE.ADV.CON", "");
         assertThat(summaries())
                 .containsExactly("APP CONSUMER.DELETED.ADV.CON", "APP API $JS.API.CONSUMER.DELETE.ADV.CON");
-        step("$JS.API.STREAM.DELETE.ADV", "");
+        requestAndCollectEvents("$JS.API.STREAM.DELETE.ADV", "");
         assertThat(summaries()).containsExactly("APP STREAM.DELETED.ADV", "APP API $JS.API.STREAM.DELETE.ADV");
     }
 
-    private void step(String subject, String body) {
+    private void requestAndCollectEvents(String subject, String body) {
         received.clear();
         fixture.request(fixture.server("n1-c1"), subject, body);
         fixture.advance(4 * SECOND);
@@ -219,10 +220,10 @@ final class AdvisoryEventsTest {
         fixture.nats("pub " + stream + " hello");
         subscribe();
         received.clear();
-        long calls = apiCallCount();
+        long callsBefore = apiCallCount();
         fixture.nats("consumer next " + stream + " C");
         fixture.advance(SECOND);
-        assertThat(apiCallCount() - calls)
+        assertThat(apiCallCount() - callsBefore)
                 .as("includes the INFO request that reads the count")
                 .isEqualTo(replicas > 1 ? 3 : 2);
     }
@@ -236,21 +237,21 @@ final class AdvisoryEventsTest {
     void quorumLossIsPublishedAfterTenToTwentySeconds() {
         createStream();
         createConsumer();
-        SimServer survivor = fixture.leaderOf(ADV);
+        SimServer survivor = fixture.leaderOf(STREAM);
         subscribe(survivor, "APP", PREFIX + "STREAM.>", received);
         fixture.advance(SECOND);
-        fixture.kill(fixture.followers(ADV).toArray(SimServer[]::new));
+        fixture.kill(fixture.followers(STREAM).toArray(SimServer[]::new));
         fixture.advance(5 * SECOND);
         assertThat(received).isEmpty();
         fixture.advance(18 * SECOND);
         assertThat(summaries()).startsWith("APP STREAM.QUORUM_LOST.ADV");
-        JsonNode lost = received.get(0).event();
-        assertThat(lost.propertyNames()).containsExactly("type", "id", "timestamp", "stream", "replicas");
-        for (JsonNode replica : lost.path("replicas")) {
-            boolean self = replica.path("name").asString().equals(survivor.name());
+        JsonNode quorumLost = received.get(0).event();
+        assertThat(quorumLost.propertyNames()).containsExactly("type", "id", "timestamp", "stream", "replicas");
+        for (JsonNode replica : quorumLost.path("replicas")) {
+            boolean isSurvivor = replica.path("name").asString().equals(survivor.name());
             assertThat(replica.path("current").asBoolean())
                     .as(replica.toString())
-                    .isEqualTo(self);
+                    .isEqualTo(isSurvivor);
         }
     }
 
@@ -259,14 +260,14 @@ final class AdvisoryEventsTest {
     void outOfStorageAdvisoryNamesTheStream() {
         fixture.nats("stream add ORDERS --subjects orders.> --replicas 5 --defaults");
         subscribe();
-        SimServer full = fixture.followers(ClusterFixture.ORDERS).get(0);
-        fixture.run().cluster().setDiskFull(full, true);
+        SimServer fullDiskServer = fixture.followers(ClusterFixture.ORDERS).get(0);
+        fixture.run().cluster().setDiskFull(fullDiskServer, true);
         fixture.request(fixture.leaderOf(ClusterFixture.ORDERS), "orders.new", "hello");
         fixture.advance(SECOND);
         JsonNode advisory = event("$SYS SERVER.OUT_OF_STORAGE");
         assertThat(advisory.propertyNames())
                 .containsExactly("type", "id", "timestamp", "server", "server_id", "stream", "cluster");
-        assertThat(advisory.path("server").asString()).isEqualTo(full.name());
+        assertThat(advisory.path("server").asString()).isEqualTo(fullDiskServer.name());
         assertThat(advisory.path("stream").asString()).isEqualTo("ORDERS");
     }
 

@@ -13,12 +13,12 @@ import wavetank.sim.run.ClusterFixture;
 
 /** Tests the monitoring endpoints of healthy and unhealthy servers. */
 final class MonitoringEndpointsTest {
-    private static final String SYS = " --user admin --password s3cr3t!";
+    private static final String SYSTEM_USER_FLAGS = " --user admin --password s3cr3t!";
 
-    private final ClusterFixture fixture = ClusterFixture.start(ClusterFixture.FIVE_WITH_ORDERS, 1);
+    private final ClusterFixture fixture = ClusterFixture.start(ClusterFixture.FIVE_SERVERS_WITH_ORDERS, 1);
 
     private String nats(String line) {
-        return fixture.nats(line + SYS).text();
+        return fixture.nats(line + SYSTEM_USER_FLAGS).text();
     }
 
     private String request(SimServer server, String service, String body) {
@@ -37,10 +37,10 @@ final class MonitoringEndpointsTest {
     void noServerIsHealthyWithoutMetaQuorum() {
         fixture.kill(fixture.server("n1-c1"), fixture.server("n2-c1"), fixture.server("n3-c1"));
         fixture.advance(20 * SECOND);
-        String response = "JetStream has not established contact with a meta leader";
+        String expectedError = "JetStream has not established contact with a meta leader";
         assertThat(request(fixture.server("n4-c1"), "HEALTHZ", "{\"details\":true}"))
                 .contains("\"data\":{\"status\":\"error\",\"status_code\":503,\"errors\":[{\"type\":\"JETSTREAM\","
-                        + "\"error\":\"" + response + "\"}]}");
+                        + "\"error\":\"" + expectedError + "\"}]}");
         assertThat(request(fixture.server("n4-c1"), "HEALTHZ", "{\"js-enabled-only\":true}"))
                 .contains("\"status\":\"ok\"");
     }
@@ -111,11 +111,11 @@ final class MonitoringEndpointsTest {
         assertThat(nats("server report connections"))
                 .contains("Top 1 Connections out of 1 by subs", "│ NATS CLI Version 0.4.0 │", "│ $SYS    │");
         assertThat(nats("server report routes")).contains("Cluster Report", "│ rid:16 │");
-        assertThat(nats("server request kick 999999 " + id("n1-c1")))
+        assertThat(nats("server request kick 999999 " + serverId("n1-c1")))
                 .contains("\"code\": 500,\n    \"description\": \"no such client or leafnode id\"");
     }
 
-    private String id(String server) {
+    private String serverId(String server) {
         return nats("server request variables --name " + server).replaceAll("(?s).*\"server_id\":\"([^\"]*)\".*", "$1");
     }
 
@@ -155,10 +155,10 @@ final class MonitoringEndpointsTest {
                 .findFirst()
                 .orElseThrow();
         fixture.advance(2 * SECOND);
-        String used = usage(fixture.leaderOf(ClusterFixture.ORDERS));
-        assertThat(usage(nonMember)).isEqualTo(used);
-        assertThat(used).doesNotContain("\"storage\":0", "\"total\":0").contains("\"storage\":");
-        assertThat(usage(replica)).isEqualTo(used);
+        String leaderUsage = usage(fixture.leaderOf(ClusterFixture.ORDERS));
+        assertThat(usage(nonMember)).isEqualTo(leaderUsage);
+        assertThat(leaderUsage).doesNotContain("\"storage\":0", "\"total\":0").contains("\"storage\":");
+        assertThat(usage(replica)).isEqualTo(leaderUsage);
         fixture.kill(replica);
         fixture.run().cluster().start(replica);
         fixture.advance(10 * SECOND);
@@ -198,8 +198,8 @@ final class MonitoringEndpointsTest {
 
     @Test
     void unknownAccountHasNoSubscriptions() {
-        SimServer any = fixture.leaderOf(ClusterFixture.META);
-        assertThat(fixture.request(any, "admin", "$SYS.REQ.ACCOUNT.NONE.SUBSZ", ""))
+        SimServer metaLeader = fixture.leaderOf(ClusterFixture.META);
+        assertThat(fixture.request(metaLeader, "admin", "$SYS.REQ.ACCOUNT.NONE.SUBSZ", ""))
                 .contains("\"num_subscriptions\":0,", "\"total\":0,")
                 .doesNotContain("subscriptions_list");
     }
@@ -231,10 +231,10 @@ final class MonitoringEndpointsTest {
         ClusterFixture threeServers = ClusterFixture.start(
                 "scenario: three\nclusters: [{name: C1, servers: 3}]\nstreams: [" + stream + "]\n", 1);
         String subject = "$SYS.REQ.SERVER.PING.SUBSZ";
-        SimServer any = threeServers.leaderOf(ClusterFixture.META);
-        assertThat(threeServers.request(any, "admin", subject, "{\"account\":\"APP\"}"))
+        SimServer metaLeader = threeServers.leaderOf(ClusterFixture.META);
+        assertThat(threeServers.request(metaLeader, "admin", subject, "{\"account\":\"APP\"}"))
                 .contains("\"num_subscriptions\":" + accountSubscriptions + ",");
-        assertThat(threeServers.request(any, "admin", subject, "{\"account\":\"$SYS\"}"))
+        assertThat(threeServers.request(metaLeader, "admin", subject, "{\"account\":\"$SYS\"}"))
                 .contains("\"num_subscriptions\":" + (systemSubscriptions + 1) + ",");
     }
 

@@ -25,7 +25,7 @@ final class RecoveryTimingTest {
     void differentSeedsElectDifferentLeaders() {
         SortedSet<String> leaders = new TreeSet<>();
         for (long seed = 1; seed <= CAMPAIGN_SEEDS; seed++) {
-            ClusterFixture fixture = ClusterFixture.start(ClusterFixture.FIVE, seed);
+            ClusterFixture fixture = ClusterFixture.start(ClusterFixture.FIVE_SERVERS, seed);
             fixture.nats("stream add ORDERS --subjects orders.> --replicas 3 --defaults");
             leaders.add(fixture.leaderOf(ClusterFixture.ORDERS).name());
         }
@@ -34,10 +34,10 @@ final class RecoveryTimingTest {
 
     // ---- stream leader failure
 
-    private static DurationSamples elections(int seeds) {
+    private static DurationSamples measureElections(int seeds) {
         DurationSamples samples = new DurationSamples();
         for (long seed = 1; seed <= seeds; seed++) {
-            ClusterFixture fixture = ClusterFixture.start(ClusterFixture.FIVE_WITH_ORDERS, seed);
+            ClusterFixture fixture = ClusterFixture.start(ClusterFixture.FIVE_SERVERS_WITH_ORDERS, seed);
             fixture.advance(seed * 370 * MILLISECOND % SECOND);
             SimServer oldLeader = fixture.leaderOf(ClusterFixture.ORDERS);
             fixture.kill(oldLeader);
@@ -50,7 +50,7 @@ final class RecoveryTimingTest {
 
     @Test
     void killedLeaderIsReplacedWithinOneElectionRound() {
-        DurationSamples samples = elections(QUICK_SEEDS);
+        DurationSamples samples = measureElections(QUICK_SEEDS);
         assertThat(samples.min()).as("%s", samples).isGreaterThanOrEqualTo(3 * SECOND);
         assertThat(samples.max()).as("%s", samples).isLessThanOrEqualTo(9 * SECOND);
     }
@@ -59,7 +59,7 @@ final class RecoveryTimingTest {
     @Tag("campaign")
     @Test
     void failoverTimesMatchRealCluster() {
-        DurationSamples samples = elections(3 * CAMPAIGN_SEEDS);
+        DurationSamples samples = measureElections(3 * CAMPAIGN_SEEDS);
         print("stream leader killed -> new leader", samples, "3.09 / 5.3 / 7.9 s");
         assertThat(samples.min()).isGreaterThanOrEqualTo(3 * SECOND);
         assertThat(samples.median()).isBetween(4_500 * MILLISECOND, 5_800 * MILLISECOND);
@@ -68,10 +68,10 @@ final class RecoveryTimingTest {
 
     // ---- leader step-down
 
-    private static DurationSamples stepDowns(int seeds) {
+    private static DurationSamples measureStepDowns(int seeds) {
         DurationSamples samples = new DurationSamples();
         for (long seed = 1; seed <= seeds; seed++) {
-            ClusterFixture fixture = ClusterFixture.start(ClusterFixture.FIVE_WITH_ORDERS, seed);
+            ClusterFixture fixture = ClusterFixture.start(ClusterFixture.FIVE_SERVERS_WITH_ORDERS, seed);
             SimServer oldLeader = fixture.leaderOf(ClusterFixture.ORDERS);
             long requestedAt = fixture.now();
             String response = fixture.request(oldLeader, "$JS.API.STREAM.LEADER.STEPDOWN.ORDERS", "");
@@ -86,7 +86,7 @@ final class RecoveryTimingTest {
 
     @Test
     void leadershipTransferTakesMilliseconds() {
-        DurationSamples samples = stepDowns(QUICK_SEEDS);
+        DurationSamples samples = measureStepDowns(QUICK_SEEDS);
         assertThat(samples.min()).as("%s", samples).isGreaterThanOrEqualTo(10 * MILLISECOND);
         assertThat(samples.max()).as("%s", samples).isLessThanOrEqualTo(50 * MILLISECOND);
     }
@@ -95,7 +95,7 @@ final class RecoveryTimingTest {
     @Tag("campaign")
     @Test
     void leadershipTransferTimesMatchRealCluster() {
-        DurationSamples samples = stepDowns(CAMPAIGN_SEEDS);
+        DurationSamples samples = measureStepDowns(CAMPAIGN_SEEDS);
         print("stream step-down -> new leader", samples, "0.0168 / 0.0199 / 0.0299 s");
         assertThat(samples.min()).isGreaterThanOrEqualTo(10 * MILLISECOND);
         assertThat(samples.max()).isLessThanOrEqualTo(75 * MILLISECOND);
@@ -104,7 +104,7 @@ final class RecoveryTimingTest {
     @Test
     void cliShowsNewLeaderAtItsNextPoll() {
         for (long seed = 1; seed <= QUICK_SEEDS; seed++) {
-            ClusterFixture fixture = ClusterFixture.start(ClusterFixture.FIVE_WITH_ORDERS, seed);
+            ClusterFixture fixture = ClusterFixture.start(ClusterFixture.FIVE_SERVERS_WITH_ORDERS, seed);
             SimServer oldLeader = fixture.leaderOf(ClusterFixture.ORDERS);
             long requestedAt = fixture.now();
             CommandResult result = fixture.nats("stream cluster step-down ORDERS");
@@ -121,12 +121,12 @@ final class RecoveryTimingTest {
 
     // ---- stream peer-remove
 
-    private static DurationSamples streamPeerRemovals(int seeds) {
+    private static DurationSamples measureStreamPeerRemovals(int seeds) {
         DurationSamples samples = new DurationSamples();
         for (long seed = 1; seed <= seeds; seed++) {
-            ClusterFixture fixture = ClusterFixture.start(ClusterFixture.FIVE_WITH_ORDERS, seed);
+            ClusterFixture fixture = ClusterFixture.start(ClusterFixture.FIVE_SERVERS_WITH_ORDERS, seed);
             fixture.advance(seed * 370 * MILLISECOND % SECOND);
-            List<SimServer> before = fixture.run().inspector().peers(ClusterFixture.ORDERS);
+            List<SimServer> peersBefore = fixture.run().inspector().peers(ClusterFixture.ORDERS);
             SimServer removed = fixture.followers(ClusterFixture.ORDERS).get((int) (seed % 2));
             long requestedAt = fixture.now();
             CommandResult result = fixture.nats("stream cluster peer-remove ORDERS " + removed.name() + " --force");
@@ -140,16 +140,17 @@ final class RecoveryTimingTest {
                                     .contains(removed)
                             && fixture.isFullyReplicated(ClusterFixture.ORDERS, 3));
             samples.add(fixture.now() - requestedAt);
-            List<SimServer> after = fixture.run().inspector().peers(ClusterFixture.ORDERS);
-            assertThat(after).hasSize(3);
-            assertThat(after.stream().filter(s -> !before.contains(s))).hasSize(1);
+            List<SimServer> peersAfter = fixture.run().inspector().peers(ClusterFixture.ORDERS);
+            assertThat(peersAfter).hasSize(3);
+            assertThat(peersAfter.stream().filter(s -> !peersBefore.contains(s)))
+                    .hasSize(1);
         }
         return samples;
     }
 
     @Test
     void removedReplicaIsReplacedOnAFreeServer() {
-        DurationSamples samples = streamPeerRemovals(QUICK_SEEDS);
+        DurationSamples samples = measureStreamPeerRemovals(QUICK_SEEDS);
         assertThat(samples.max()).as("%s", samples).isLessThanOrEqualTo(4 * SECOND);
     }
 
@@ -161,7 +162,7 @@ final class RecoveryTimingTest {
     @Tag("campaign")
     @Test
     void replacementCatchUpTimesMatchRealCluster() {
-        DurationSamples samples = streamPeerRemovals(CAMPAIGN_SEEDS);
+        DurationSamples samples = measureStreamPeerRemovals(CAMPAIGN_SEEDS);
         print("stream peer-remove -> replacement current", samples, "1.06 / 1.74 / 3.0 s");
         assertThat(samples.median()).isBetween(SECOND, 2_500 * MILLISECOND);
         assertThat(samples.count() - samples.countAbove(SECOND))
@@ -172,10 +173,10 @@ final class RecoveryTimingTest {
 
     // ---- server peer-remove
 
-    private static DurationSamples serverRemovals(int seeds) {
+    private static DurationSamples measureServerRemovals(int seeds) {
         DurationSamples samples = new DurationSamples();
         for (long seed = 1; seed <= seeds; seed++) {
-            ClusterFixture fixture = ClusterFixture.start(ClusterFixture.FIVE_WITH_ORDERS, seed);
+            ClusterFixture fixture = ClusterFixture.start(ClusterFixture.FIVE_SERVERS_WITH_ORDERS, seed);
             SimServer removed = seed % 2 == 0
                     ? fixture.leaderOf(ClusterFixture.ORDERS)
                     : fixture.followers(ClusterFixture.ORDERS).get(0);
@@ -203,18 +204,18 @@ final class RecoveryTimingTest {
 
     @Test
     void streamsMoveOffRemovedServer() {
-        assertThat(serverRemovals(QUICK_SEEDS).max()).isLessThanOrEqualTo(10 * SECOND);
+        assertThat(measureServerRemovals(QUICK_SEEDS).max()).isLessThanOrEqualTo(10 * SECOND);
     }
 
     @Tag("campaign")
     @Test
     void streamsOfRemovedServerMoveForAllSeeds() {
-        DurationSamples samples = serverRemovals(CAMPAIGN_SEEDS);
+        DurationSamples samples = measureServerRemovals(CAMPAIGN_SEEDS);
         print("server peer-remove -> streams fully replicated", samples, "not measured");
         assertThat(samples.max()).isLessThanOrEqualTo(20 * SECOND);
     }
 
-    private static void print(String label, DurationSamples samples, String real) {
-        System.out.println(label + ": " + samples + "; real cluster (min / median / max) " + real);
+    private static void print(String label, DurationSamples samples, String realClusterTimes) {
+        System.out.println(label + ": " + samples + "; real cluster (min / median / max) " + realClusterTimes);
     }
 }

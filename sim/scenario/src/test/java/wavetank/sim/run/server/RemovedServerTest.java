@@ -14,7 +14,7 @@ final class RemovedServerTest {
     @Test
     void jszReportIsEmpty() {
         ClusterFixture fixture = ClusterFixture.start(
-                ClusterFixture.FIVE
+                ClusterFixture.FIVE_SERVERS
                         + """
                         meta leader: n1-c1
                         streams: [{name: M, subjects: [m.*], replicas: 3, placed on: [n2-c1, n3-c1, n4-c1], messages: 5 x 10B}]
@@ -25,9 +25,11 @@ final class RemovedServerTest {
         fixture.advance(5 * SECOND);
         String response = fixture.request(
                 fixture.server("n1-c1"), "admin", "$SYS.REQ.SERVER.PING.JSZ", "{\"server_name\":\"n4-c1\"}");
-        List<String> varying = List.of("server_id", "now");
-        assertThat(CapturedJson.without(varying, CapturedJson.parse(response).get("data")))
+        List<String> ignoredFields = List.of("server_id", "now");
+        assertThat(CapturedJson.without(
+                        ignoredFields, CapturedJson.parse(response).get("data")))
                 .isEqualTo(CapturedJson.without(
-                        varying, CapturedJson.parse(RunResources.resource("captured/047-jsz-online-removed.json"))));
+                        ignoredFields,
+                        CapturedJson.parse(RunResources.resource("captured/047-jsz-online-removed.json"))));
     }
 }

@@ -22,7 +22,7 @@ final class ReturningPeerTest {
 
     private static ClusterFixture clusterAfterPeerReturns(long seed) {
         ClusterFixture fixture = ClusterFixture.startUnchecked(
-                ClusterFixture.FIVE
+                ClusterFixture.FIVE_SERVERS
                         + """
                         meta leader: n5-c1
                         streams: [{name: ORDERS, subjects: [o.*], replicas: 3, placed on: [n2-c1, n3-c1, n4-c1], leader: n3-c1, messages: 2000 x 16KiB, consumers: [{name: NEW}]}]
@@ -40,7 +40,7 @@ final class ReturningPeerTest {
         return fixture;
     }
 
-    private static RaftView leader(ClusterFixture fixture) {
+    private static RaftView leaderView(ClusterFixture fixture) {
         return Objects.requireNonNull(fixture.run().inspector().leaderView(ClusterFixture.ORDERS));
     }
 
@@ -48,23 +48,23 @@ final class ReturningPeerTest {
     void removedPeerCanRemainInRaftGroupWithoutBeingReported() {
         ClusterFixture fixture = LongStream.rangeClosed(1, SEEDS)
                 .mapToObj(ReturningPeerTest::clusterAfterPeerReturns)
-                .filter(candidate -> leader(candidate).clusterSize() > 3)
+                .filter(candidate -> leaderView(candidate).clusterSize() > 3)
                 .findFirst()
                 .orElseThrow();
         SimServer removed = fixture.server("n3-c1");
         SimServer other = fixture.server("n2-c1");
-        assertThat(leader(fixture).peers() >> removed.index() & 1).isOne();
+        assertThat(leaderView(fixture).peers() >> removed.index() & 1).isOne();
         assertThat(fixture.run().inspector().view(removed, ClusterFixture.ORDERS))
                 .isNull();
         assertThat(fixture.nats("stream info ORDERS").text())
                 .contains("n2-c1", "n4-c1")
                 .doesNotContain("n3-c1");
 
-        String next =
+        String nextLeader =
                 fixture.leader(ClusterFixture.ORDERS).filter(other::equals).isPresent() ? "n4-c1" : "n2-c1";
-        assertThat(fixture.nats("stream cluster step-down ORDERS --preferred " + next)
+        assertThat(fixture.nats("stream cluster step-down ORDERS --preferred " + nextLeader)
                         .exit())
                 .isZero();
-        assertThat(fixture.leader(ClusterFixture.ORDERS)).contains(fixture.server(next));
+        assertThat(fixture.leader(ClusterFixture.ORDERS)).contains(fixture.server(nextLeader));
     }
 }

@@ -18,11 +18,11 @@ import wavetank.sim.scenario.GroupRef;
  * many servers write them. Server names are masked because they depend on the election.
  */
 final class ServerLogTest {
-    private static final GroupRef ADV = new GroupRef.Stream("ADV");
-    private static final GroupRef CON = new GroupRef.Consumer("ADV", "CON");
+    private static final GroupRef STREAM = new GroupRef.Stream("ADV");
+    private static final GroupRef CONSUMER = new GroupRef.Consumer("ADV", "CON");
     private static final Pattern LINE = Pattern.compile("log +\\S+ +(\\S+) +(.*(?:JetStream cluster|Self is new).*)");
 
-    private final ClusterFixture fixture = ClusterFixture.start(ClusterFixture.FIVE, 1);
+    private final ClusterFixture fixture = ClusterFixture.start(ClusterFixture.FIVE_SERVERS, 1);
     private final List<String> logged = new ArrayList<>();
 
     @BeforeEach
@@ -41,26 +41,26 @@ final class ServerLogTest {
         }
     }
 
-    private void step(String command) {
+    private void runAndWait(String command) {
         assertThat(fixture.nats(command).exit()).as(command).isZero();
         fixture.advance(5 * SECOND);
     }
 
     private void colocateLeaders() {
-        while (!fixture.leader(ADV).equals(fixture.leader(CON))) {
-            step("consumer cluster step-down ADV CON");
+        while (!fixture.leader(STREAM).equals(fixture.leader(CONSUMER))) {
+            runAndWait("consumer cluster step-down ADV CON");
         }
         logged.clear();
     }
 
     @Test
-    void streamStepsDown() {
-        step("stream cluster step-down ADV");
+    void streamStepDownLogsNewLeader() {
+        runAndWait("stream cluster step-down ADV");
         assertThat(logged).containsExactly("INFO JetStream cluster new stream leader for 'APP > ADV'");
     }
 
     @Test
-    void metaLeaderStepsDown() {
+    void metaStepDownIsLoggedByEveryServer() {
         fixture.request(fixture.server("n1-c1"), "admin", "$JS.API.META.LEADER.STEPDOWN", "{}");
         fixture.advance(3 * SECOND);
         assertThat(logged)
@@ -74,9 +74,10 @@ final class ServerLogTest {
     }
 
     @Test
-    void followerIsReplaced() {
+    void replacingFollowerLogsDuplicateAssignmentWarnings() {
         colocateLeaders();
-        step("stream cluster peer-remove ADV " + fixture.followers(ADV).get(0).name() + " --force");
+        runAndWait("stream cluster peer-remove ADV "
+                + fixture.followers(STREAM).get(0).name() + " --force");
         assertThat(logged)
                 .containsExactly(
                         "WARN JetStream cluster detected duplicate assignment for stream \"ADV\" for account \"APP\"",
@@ -84,7 +85,7 @@ final class ServerLogTest {
     }
 
     @Test
-    void metaLeaderIsKilled() {
+    void killingMetaLeaderLogsNewLeaderOnSurvivors() {
         SimServer leader = fixture.leaderOf(ClusterFixture.META);
         fixture.kill(leader);
         fixture.advance(15 * SECOND);
@@ -98,9 +99,9 @@ final class ServerLogTest {
     }
 
     @Test
-    void streamAndConsumerLoseTheirQuorum() {
+    void quorumLossIsLoggedForStreamAndConsumer() {
         colocateLeaders();
-        fixture.kill(fixture.followers(ADV).toArray(SimServer[]::new));
+        fixture.kill(fixture.followers(STREAM).toArray(SimServer[]::new));
         fixture.advance(25 * SECOND);
         assertThat(logged)
                 .filteredOn(line -> !line.contains("metadata"))

@@ -23,7 +23,7 @@ final class ServerOptionsTest {
     @Test
     void lameDuckServerClosesClientsGradually() {
         ClusterFixture fixture = ClusterFixture.start(
-                ClusterFixture.FIVE + "meta leader: n4-c1\nconfig: {lame_duck_duration: 30s}\n", 1);
+                ClusterFixture.FIVE_SERVERS + "meta leader: n4-c1\nconfig: {lame_duck_duration: 30s}\n", 1);
         SimServer server = fixture.server("n4-c1");
         List<SimClient> clients = IntStream.range(0, 20)
                 .mapToObj(i -> fixture.run().cluster().connect(server, "APP", "app"))
@@ -44,7 +44,7 @@ final class ServerOptionsTest {
 
     @Test
     void lameDuckServerWithoutClientsStopsImmediately() {
-        ClusterFixture fixture = ClusterFixture.start(ClusterFixture.FIVE + "meta leader: n4-c1\n", 1);
+        ClusterFixture fixture = ClusterFixture.start(ClusterFixture.FIVE_SERVERS + "meta leader: n4-c1\n", 1);
         SimServer server = fixture.server("n4-c1");
         fixture.run().cluster().enterLameDuckMode(server);
         assertThat(fixture.await("server shutdown", 2 * SECOND, () -> !server.isRunning()))
@@ -56,7 +56,7 @@ final class ServerOptionsTest {
     @CsvSource({"0, true", "3, true", "1000, false"})
     void theMetaLogIsCompactedAboveItsThreshold(int entries, boolean compacted) {
         ClusterFixture fixture = ClusterFixture.start(
-                ClusterFixture.FIVE + "config: {meta_compact: " + entries + "}\n"
+                ClusterFixture.FIVE_SERVERS + "config: {meta_compact: " + entries + "}\n"
                         + "streams: [{name: A}, {name: B}, {name: C}, {name: D}]\n",
                 1);
         fixture.advance(2 * MINUTE);

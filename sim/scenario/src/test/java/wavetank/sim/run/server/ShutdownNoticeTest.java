@@ -9,7 +9,7 @@ import wavetank.sim.run.CompletedRun;
 
 /** Checks that a server's shutdown event reaches other clusters even over slow gateways. */
 final class ShutdownNoticeTest {
-    private static final String REPORT = "nats server report jetstream";
+    private static final String REPORT_COMMAND = "nats server report jetstream";
 
     /** Index, from 1, of the "Online" column in the meta group table. */
     private static final int ONLINE_COLUMN = 5;
@@ -30,9 +30,9 @@ final class ShutdownNoticeTest {
                   - {after: 15s, show: nats server report jetstream}
                 """,
                 seed);
-        List<String> online = outcome.lines(REPORT, "-c2").stream()
+        List<String> online = outcome.lines(REPORT_COMMAND, "-c2").stream()
                 .map(row -> row.split("│")[ONLINE_COLUMN].strip())
                 .toList();
-        assertThat(online).as(outcome.output(REPORT)).containsExactly("false", "false", "false");
+        assertThat(online).as(outcome.output(REPORT_COMMAND)).containsExactly("false", "false", "false");
     }
 }

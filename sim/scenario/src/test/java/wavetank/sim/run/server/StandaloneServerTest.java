@@ -32,14 +32,14 @@ final class StandaloneServerTest {
         return CapturedJson.parse(fixture.request(server, subject, body));
     }
 
-    private JsonNode create(int replicas) {
+    private JsonNode createStream(int replicas) {
         return request(
                 "$JS.API.STREAM.CREATE.S", "{\"name\":\"S\",\"subjects\":[\"s\"],\"num_replicas\":" + replicas + "}");
     }
 
     @Test
     void keepsStoredMessagesAcrossRestart() {
-        assertThat(create(1).has("cluster")).isFalse();
+        assertThat(createStream(1).has("cluster")).isFalse();
         assertThat(request("s", "hello").path("seq").asInt()).isEqualTo(1);
         fixture.advance(5 * SECOND);
         fixture.kill(server);
@@ -52,7 +52,7 @@ final class StandaloneServerTest {
 
     @Test
     void servesImmediatelyAfterRestart() {
-        create(1);
+        createStream(1);
         fixture.kill(server);
         fixture.run().cluster().start(server);
         fixture.advance(SECOND / 2);
@@ -64,30 +64,30 @@ final class StandaloneServerTest {
     /** A real server removes an unused mirror or source consumer after 10.0 s. */
     @Test
     void countsMirrorAndSourceConsumers() {
-        create(1);
+        createStream(1);
         request("$JS.API.STREAM.CREATE.M", "{\"name\":\"M\",\"mirror\":{\"name\":\"S\"}}");
         request("$JS.API.STREAM.CREATE.C", "{\"name\":\"C\",\"sources\":[{\"name\":\"S\"}]}");
         fixture.advance(SECOND);
-        assertThat(consumers()).isEqualTo(2);
+        assertThat(consumerCount()).isEqualTo(2);
         assertThat(request("$JS.API.CONSUMER.NAMES.S", "").path("total").asInt())
                 .isZero();
         request("$JS.API.STREAM.DELETE.M", "");
         fixture.advance(9 * SECOND);
-        assertThat(consumers()).isEqualTo(2);
+        assertThat(consumerCount()).isEqualTo(2);
         fixture.advance(SECOND);
-        assertThat(consumers()).isEqualTo(1);
+        assertThat(consumerCount()).isEqualTo(1);
         request("$JS.API.STREAM.DELETE.S", "");
-        assertThat(consumers()).isZero();
+        assertThat(consumerCount()).isZero();
     }
 
-    private int consumers() {
+    private int consumerCount() {
         return request("$JS.API.INFO", "").path("consumers").asInt();
     }
 
     @Test
     void rejectsClusterOnlyRequests() {
-        assertThat(create(3).path("error").path("err_code").asInt()).isEqualTo(10_074);
-        create(1);
+        assertThat(createStream(3).path("error").path("err_code").asInt()).isEqualTo(10_074);
+        createStream(1);
         for (String subject : new String[] {"STREAM.LEADER.STEPDOWN.S", "STREAM.PEER.REMOVE.S"}) {
             JsonNode error = request("$JS.API." + subject, "").path("error");
             assertThat(error.path("err_code").asInt()).as(subject).isEqualTo(10_010);

@@ -19,7 +19,7 @@ import wavetank.sim.scenario.GroupRef;
  * {@code scenarios/jetstream/one-stream-fills-the-servers.yaml} covers the case in which all servers are full.
  */
 final class StorageLimitTest {
-    private static final String BIG = "x".repeat(10_000);
+    private static final String LARGE_BODY = "x".repeat(10_000);
 
     private final ClusterFixture fixture = ClusterFixture.start(
             """
@@ -31,16 +31,17 @@ final class StorageLimitTest {
               - {name: ORDERS, subjects: [orders.>], replicas: 3, leader: n3}
             """,
             1);
-    private final SimServer small = fixture.server("n3");
+    private final SimServer smallServer = fixture.server("n3");
 
     private void publish(int messages) {
         for (int i = 0; i < messages; i++) {
-            assertThat(fixture.request(fixture.server("n1"), "logs.new", BIG)).contains("\"seq\"");
+            assertThat(fixture.request(fixture.server("n1"), "logs.new", LARGE_BODY))
+                    .contains("\"seq\"");
         }
     }
 
     private StreamNode replica() {
-        return Objects.requireNonNull(Objects.requireNonNull(small.inspectorOrNull()).stream("APP", "LOGS"));
+        return Objects.requireNonNull(Objects.requireNonNull(smallServer.inspectorOrNull()).stream("APP", "LOGS"));
     }
 
     @Test
@@ -56,20 +57,20 @@ final class StorageLimitTest {
         publish(150);
         fixture.advance(30 * SECOND);
         GroupRef orders = new GroupRef.Stream("ORDERS");
-        assertThat(fixture.leaderOf(orders)).isEqualTo(small);
-        assertThat(fixture.request(small, "orders.new", "one")).contains("\"err_code\":10023");
+        assertThat(fixture.leaderOf(orders)).isEqualTo(smallServer);
+        assertThat(fixture.request(smallServer, "orders.new", "one")).contains("\"err_code\":10023");
         fixture.await("another leader", SECOND, () -> fixture.leader(orders)
-                .filter(leader -> leader != small)
+                .filter(leader -> leader != smallServer)
                 .isPresent());
-        assertThat(fixture.request(small, "orders.new", "one")).contains("\"seq\":1");
+        assertThat(fixture.request(smallServer, "orders.new", "one")).contains("\"seq\":1");
     }
 
     @Test
     void fullMetaLeaderTransfersLeadership() {
         publish(150);
-        fixture.request(small, "orders.new", "one");
+        fixture.request(smallServer, "orders.new", "one");
         fixture.await("another meta leader", SECOND, () -> fixture.leader(ClusterFixture.META)
-                .filter(leader -> leader != small)
+                .filter(leader -> leader != smallServer)
                 .isPresent());
     }
 
@@ -79,10 +80,10 @@ final class StorageLimitTest {
      */
     @Test
     void replicaHaltsWhenCatchUpExceedsStorageLimit() {
-        fixture.run().cluster().stop(small);
+        fixture.run().cluster().stop(smallServer);
         publish(150);
         fixture.advance(5 * MINUTE);
-        fixture.run().cluster().start(small);
+        fixture.run().cluster().start(smallServer);
         fixture.advance(30 * SECOND);
         assertThat(replica().store().messages()).isEqualTo(105);
         assertThat(replica().isHalted()).isTrue();

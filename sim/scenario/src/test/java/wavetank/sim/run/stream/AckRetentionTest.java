@@ -25,7 +25,7 @@ final class AckRetentionTest {
                 .formatted(stream, timeline.indent(2));
     }
 
-    private static String jobs(int replicas, String settings) {
+    private static String jobsStream(int replicas, String settings) {
         return "{name: JOBS, subjects: [jobs.*], replicas: %d, %s}".formatted(replicas, settings);
     }
 
@@ -34,7 +34,7 @@ final class AckRetentionTest {
     void workQueueKeepsOnlyUnacknowledgedMessages(int replicas) {
         CompletedRun outcome = CompletedRun.run(
                 scenario(
-                        jobs(
+                        jobsStream(
                                 replicas,
                                 "retention: workqueue, messages: 10 x 10B, consumers: [{name: W, ack: explicit, replicas: %d}]"
                                         .formatted(replicas)),
@@ -43,7 +43,7 @@ final class AckRetentionTest {
                 - {after: 2s, show: nats stream info JOBS --state}
                 """));
         assertThat(outcome.failures()).isEmpty();
-        assertThat(messages(outcome, 1)).isEqualTo("Messages: 5");
+        assertThat(messagesLine(outcome, 1)).isEqualTo("Messages: 5");
         assertThat(outcome.lines(JOBS_STATE_COMMAND, "First Sequence:"))
                 .singleElement()
                 .asString()
@@ -55,7 +55,7 @@ final class AckRetentionTest {
     void messagesDeliveredWithAckNoneAreRemoved(int replicas) {
         CompletedRun outcome = CompletedRun.run(
                 scenario(
-                        jobs(
+                        jobsStream(
                                 replicas,
                                 "retention: interest, consumers: [{name: W, ack: none, replicas: %d}]"
                                         .formatted(replicas)),
@@ -65,23 +65,23 @@ final class AckRetentionTest {
                 - {after: 1s, show: nats stream info JOBS --state}
                 """));
         assertThat(outcome.failures()).isEmpty();
-        assertThat(messages(outcome, 1)).isEqualTo("Messages: 2");
+        assertThat(messagesLine(outcome, 1)).isEqualTo("Messages: 2");
     }
 
     /** Setup creates the consumers first; otherwise the stream would discard the messages. */
     @Test
     void interestStreamKeepsItsInitialMessages() {
         CompletedRun outcome = CompletedRun.run(scenario(
-                jobs(3, "retention: interest, messages: 10 x 10B, consumers: [{name: W}]"),
+                jobsStream(3, "retention: interest, messages: 10 x 10B, consumers: [{name: W}]"),
                 "- {at: 1s, show: nats stream info JOBS --state}"));
-        assertThat(messages(outcome, 1)).isEqualTo("Messages: 10");
+        assertThat(messagesLine(outcome, 1)).isEqualTo("Messages: 10");
     }
 
     @Test
     void rollupAdvancesConsumerAckFloor() {
         CompletedRun outcome = CompletedRun.run(
                 scenario(
-                        jobs(3, "allow_rollup_hdrs: yes, consumers: [{name: W}]"),
+                        jobsStream(3, "allow_rollup_hdrs: yes, consumers: [{name: W}]"),
                         """
                 - {at: 1s, run: nats publish jobs.a one --count 3 --jetstream --quiet}
                 - {run: 'nats publish jobs.a all -H Nats-Rollup:all --jetstream --quiet'}
@@ -120,7 +120,7 @@ final class AckRetentionTest {
     void acksReceivedWhileStreamIsLeaderlessTakeEffectLater() {
         CompletedRun outcome = CompletedRun.run(
                 scenario(
-                        jobs(
+                        jobsStream(
                                 3,
                                 "retention: workqueue, leader: n1-c1, messages: 10 x 10B, consumers: [{name: W, ack: explicit, leader: n2-c1}]"),
                         """
@@ -131,15 +131,15 @@ final class AckRetentionTest {
                 - {start: n1-c1}
                 """));
         assertThat(outcome.failures()).isEmpty();
-        assertThat(messages(outcome, 1)).isEqualTo("Messages: 10");
-        assertThat(messages(outcome, 2)).isEqualTo("Messages: 5");
+        assertThat(messagesLine(outcome, 1)).isEqualTo("Messages: 10");
+        assertThat(messagesLine(outcome, 2)).isEqualTo("Messages: 5");
     }
 
     @Test
-    void messageExceedingMaxDeliverStaysInQueueAndHoldsAckFloor() {
+    void messageExceedingMaxDeliverStaysInWorkQueue() {
         CompletedRun outcome = CompletedRun.run(
                 scenario(
-                        jobs(
+                        jobsStream(
                                 3,
                                 "retention: workqueue, messages: 6 x 10B, consumers: [{name: W, ack: explicit, max deliver: 1, ack wait: 1s}]"),
                         """
@@ -149,7 +149,7 @@ final class AckRetentionTest {
                 - {show: nats consumer info JOBS W}
                 """));
         assertThat(outcome.failures()).isEmpty();
-        assertThat(messages(outcome, 1)).isEqualTo("Messages: 3");
+        assertThat(messagesLine(outcome, 1)).isEqualTo("Messages: 3");
         assertThat(outcome.lines(JOBS_STATE_COMMAND, "First Sequence:"))
                 .singleElement()
                 .asString()
@@ -157,10 +157,10 @@ final class AckRetentionTest {
     }
 
     @Test
-    void exceedingMaxDeliverWithWaitingPullsProposesOneEntry() {
+    void exceedingMaxDeliverWithWaitingPullsKeepsLeaderAndClearsPendingAck() {
         CompletedRun outcome = CompletedRun.run(
                 scenario(
-                        jobs(
+                        jobsStream(
                                 3,
                                 "messages: 1 x 10B, consumers: [{name: W, ack: explicit, max deliver: 1, ack wait: 2s, leader: n2-c1}]"),
                         """
@@ -186,7 +186,7 @@ final class AckRetentionTest {
     void interestStreamWaitsForAllInterestedConsumers() {
         CompletedRun outcome = CompletedRun.run(
                 scenario(
-                        jobs(
+                        jobsStream(
                                 3,
                                 "retention: interest, consumers: [{name: A, filter: jobs.a}, {name: B, filter: jobs.>}]"),
                         """
@@ -204,13 +204,13 @@ final class AckRetentionTest {
                 - {after: 1s, show: nats stream info JOBS --state}
                 """));
         assertThat(outcome.failures()).isEmpty();
-        assertThat(messages(outcome, 1)).isEqualTo("Messages: 6");
-        assertThat(messages(outcome, 2)).as("jobs.b is for B only").isEqualTo("Messages: 4");
-        assertThat(messages(outcome, 3)).as("A has acknowledged two").isEqualTo("Messages: 2");
-        assertThat(messages(outcome, 4))
+        assertThat(messagesLine(outcome, 1)).isEqualTo("Messages: 6");
+        assertThat(messagesLine(outcome, 2)).as("jobs.b is for B only").isEqualTo("Messages: 4");
+        assertThat(messagesLine(outcome, 3)).as("A has acknowledged two").isEqualTo("Messages: 2");
+        assertThat(messagesLine(outcome, 4))
                 .as("no consumer is interested in jobs.b")
                 .isEqualTo("Messages: 2");
-        assertThat(messages(outcome, 5)).as("no consumer is left").isEqualTo("Messages: 0");
+        assertThat(messagesLine(outcome, 5)).as("no consumer is left").isEqualTo("Messages: 0");
     }
 
     /** In a cluster, an update can make the filters of work queue consumers overlap. */
@@ -218,7 +218,7 @@ final class AckRetentionTest {
     void workQueueWaitsForAllInterestedConsumers() {
         CompletedRun outcome = CompletedRun.run(
                 scenario(
-                        jobs(
+                        jobsStream(
                                 3,
                                 "retention: workqueue, consumers: [{name: A, filter: jobs.a}, {name: B, filter: jobs.b}]"),
                         """
@@ -230,15 +230,15 @@ final class AckRetentionTest {
                 - {after: 1s, show: nats stream info JOBS --state}
                 """));
         assertThat(outcome.failures()).isEmpty();
-        assertThat(messages(outcome, 1)).as("B has not acknowledged").isEqualTo("Messages: 1");
-        assertThat(messages(outcome, 2)).isEqualTo("Messages: 0");
+        assertThat(messagesLine(outcome, 1)).as("B has not acknowledged").isEqualTo("Messages: 1");
+        assertThat(messagesLine(outcome, 2)).isEqualTo("Messages: 0");
     }
 
     @Test
     void bulkRemovalAfterInterestEndsDoesNotOverloadLeader() {
         CompletedRun outcome = CompletedRun.run(
                 scenario(
-                        jobs(3, "retention: interest, leader: n1-c1, consumers: [{name: A}]"),
+                        jobsStream(3, "retention: interest, leader: n1-c1, consumers: [{name: A}]"),
                         """
                 - {at: 1s, run: nats publish jobs.a one --count 25000 --quiet}
                 - {after: 20s, show: nats stream info JOBS --state}
@@ -247,20 +247,20 @@ final class AckRetentionTest {
                 - {show: nats stream info JOBS}
                 """));
         assertThat(outcome.failures()).isEmpty();
-        assertThat(messages(outcome, 1)).isEqualTo("Messages: 25,000");
-        assertThat(messages(outcome, 2)).isEqualTo("Messages: 0");
+        assertThat(messagesLine(outcome, 1)).isEqualTo("Messages: 25,000");
+        assertThat(messagesLine(outcome, 2)).isEqualTo("Messages: 0");
         assertThat(outcome.lines("nats stream info JOBS", "Leader:"))
                 .singleElement()
                 .asString()
                 .contains("n1-c1");
     }
 
-    private static String messages(CompletedRun outcome, int run) {
-        return state(outcome, run, "Messages:");
+    private static String messagesLine(CompletedRun outcome, int executionNumber) {
+        return stateLine(outcome, executionNumber, "Messages:");
     }
 
-    private static String state(CompletedRun outcome, int run, String label) {
-        return outcome.output(run, JOBS_STATE_COMMAND)
+    private static String stateLine(CompletedRun outcome, int executionNumber, String label) {
+        return outcome.output(executionNumber, JOBS_STATE_COMMAND)
                 .lines()
                 .map(String::strip)
                 .filter(l -> l.startsWith(label))

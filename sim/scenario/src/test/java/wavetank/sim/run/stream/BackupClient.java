@@ -53,14 +53,14 @@ final class BackupClient implements ProtocolClient.Receiver {
         throw new AssertionError("no responders for " + subject);
     }
 
-    private RoutedMessage next() {
+    private RoutedMessage awaitMessage() {
         fixture.await("a response", 10 * SECOND, () -> !received.isEmpty());
         return received.remove();
     }
 
     private String request(String subject, byte[] body) {
         client.publish(subject, inbox, EMPTY, body);
-        return new String(next().body(), UTF_8);
+        return new String(awaitMessage().body(), UTF_8);
     }
 
     /** Requests a backup in 1 KiB chunks and returns the metadata that the CLI saves next to the archive. */
@@ -77,15 +77,15 @@ final class BackupClient implements ProtocolClient.Receiver {
      * @param ackChunks whether to acknowledge each chunk
      * @param finalStatus receives the status of the final message
      */
-    byte[] receive(boolean ackChunks, StringBuilder finalStatus) {
+    byte[] receiveBackup(boolean ackChunks, StringBuilder finalStatus) {
         ByteArrayOutputStream archive = new ByteArrayOutputStream();
-        RoutedMessage message = next();
+        RoutedMessage message = awaitMessage();
         while (message.body().length > 0) {
             archive.writeBytes(message.body());
             if (ackChunks && !message.reply().isEmpty()) {
                 client.publish(message.reply(), "", EMPTY, EMPTY);
             }
-            message = next();
+            message = awaitMessage();
         }
         finalStatus.append(new String(message.headerBlock(), UTF_8).strip());
         return archive.toByteArray();

@@ -7,7 +7,7 @@ import wavetank.sim.run.CompletedRun;
 
 /** Tests stream updates while publishes are in flight or a replica's server is down. */
 final class ConcurrentStreamUpdateTest {
-    private static final String FIVE =
+    private static final String SCALE_DOWN_SCENARIO =
             """
             scenario: scaled down without a quorum
             servers: 5
@@ -26,16 +26,18 @@ final class ConcurrentStreamUpdateTest {
      * it does for a replicated stream, which clears the state of in-flight publishes.
      */
     @Test
-    void inFlightStateIsClearedWhenGroupIsRemoved() {
-        String first = "-H Nats-Expected-Last-Subject-Sequence:1";
-        CompletedRun outcome = CompletedRun.run(FIVE.formatted("messages: 0 x 1B", "", first, first));
-        assertThat(outcome.output("nats request orders.x \"\" " + first)).contains("\"seq\":2");
+    void scaleDownClearsInFlightSubjectSequence() {
+        String expectedSequenceHeader = "-H Nats-Expected-Last-Subject-Sequence:1";
+        CompletedRun outcome = CompletedRun.run(
+                SCALE_DOWN_SCENARIO.formatted("messages: 0 x 1B", "", expectedSequenceHeader, expectedSequenceHeader));
+        assertThat(outcome.output("nats request orders.x \"\" " + expectedSequenceHeader))
+                .contains("\"seq\":2");
     }
 
     @Test
-    void countersContinueFromStoredValue() {
-        CompletedRun outcome = CompletedRun.run(
-                FIVE.formatted("allow_msg_counter: true", "-H Nats-Incr:1", "-H Nats-Incr:100", "-H Nats-Incr:1"));
+    void counterContinuesFromStoredValueAfterScaleDown() {
+        CompletedRun outcome = CompletedRun.run(SCALE_DOWN_SCENARIO.formatted(
+                "allow_msg_counter: true", "-H Nats-Incr:1", "-H Nats-Incr:100", "-H Nats-Incr:1"));
         assertThat(outcome.output(2, "nats request orders.x \"\" -H Nats-Incr:1"))
                 .contains("\"val\":\"2\"");
     }

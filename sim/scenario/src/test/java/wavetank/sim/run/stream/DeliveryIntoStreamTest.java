@@ -32,11 +32,11 @@ final class DeliveryIntoStreamTest {
         return fixture.request(fixture.server("n1-c1"), subject, body);
     }
 
-    private void create(String name) {
+    private void createStream(String name) {
         request("$JS.API.STREAM.CREATE." + name, "{\"name\":\"" + name + "\",\"num_replicas\":3}");
     }
 
-    private int stored(String stream) {
+    private int messageCount(String stream) {
         return CapturedJson.parse(request("$JS.API.STREAM.INFO." + stream, ""))
                 .path("state")
                 .path("messages")
@@ -53,31 +53,31 @@ final class DeliveryIntoStreamTest {
     /** Six megabytes exceed the window that a consumer sends before it waits for a flow control response. */
     @Test
     void streamPubAckSatisfiesFlowControl() {
-        create("O");
-        create("T");
+        createStream("O");
+        createStream("T");
         for (int i = 0; i < 300; i++) {
             request("O", "x".repeat(20_000));
         }
         createPushConsumer(",\"flow_control\":true,\"idle_heartbeat\":60000000000");
         fixture.advance(10 * SECOND);
-        assertThat(stored("T")).isBetween(301, 310);
+        assertThat(messageCount("T")).isBetween(301, 310);
     }
 
     @Test
     void responsesToAnyRequestAreStored() {
-        create("O");
-        create("T");
+        createStream("O");
+        createStream("T");
         ProtocolClient client = TestSubscriber.subscribe(fixture, "APP", "other", (subject, body) -> {});
         client.publish("$JS.API.INFO", "T", new byte[0], new byte[0]);
         client.publish("O", "T", new byte[0], new byte[0]);
         fixture.advance(SECOND);
-        assertThat(stored("T")).isEqualTo(2);
+        assertThat(messageCount("T")).isEqualTo(2);
     }
 
     @Test
     void newStreamLeaderStoresRemainingDeliveries() {
-        create("O");
-        create("T");
+        createStream("O");
+        createStream("T");
         createPushConsumer("");
         request("O", "one");
         fixture.kill(fixture.leaderOf(new GroupRef.Stream("T")));

@@ -9,11 +9,11 @@ import wavetank.sim.run.captured.CapturedJson;
 
 /** Compares {@code STREAM.MSG.DELETE} errors with those of nats-server 2.14.5. */
 final class MessageDeleteErrorTest {
-    private static final String EOF = CapturedJson.compact("captured/097-raw-msg-delete.json");
+    private static final String STORE_EOF_RESPONSE = CapturedJson.compact("captured/097-raw-msg-delete.json");
 
-    private static String errorOf(int code, int errCode, String text) {
+    private static String errorResponse(int code, int errCode, String description) {
         return "{\"type\":\"io.nats.jetstream.api.v1.stream_msg_delete_response\",\"error\":{\"code\":" + code
-                + ",\"err_code\":" + errCode + ",\"description\":\"" + text + "\"}}";
+                + ",\"err_code\":" + errCode + ",\"description\":\"" + description + "\"}}";
     }
 
     @ParameterizedTest
@@ -21,7 +21,7 @@ final class MessageDeleteErrorTest {
         "file, 1, no message found", "file, 2, no message found", "file, 5, sequence 5 not found",
         "file, 9999, stream store EOF", "memory, 1, sequence 1 not found", "memory, 9999, sequence 9999 not found"
     })
-    void errorDependsOnStorageAndSequence(String storage, int seq, String text) {
+    void errorDependsOnStorageAndSequence(String storage, int seq, String description) {
         ClusterFixture fixture = ClusterFixture.start(
                 """
                 scenario: messages are deleted
@@ -32,9 +32,12 @@ final class MessageDeleteErrorTest {
                 1);
         delete(fixture, 5);
         assertThat(fixture.nats("stream purge L --seq 3 --force").exit()).isZero();
-        String expected =
-                errorOf(text.startsWith("sequence") ? 400 : 500, text.startsWith("sequence") ? 10043 : 10057, text);
-        assertThat(delete(fixture, seq)).isEqualTo(text.equals("stream store EOF") ? EOF : expected);
+        String expected = errorResponse(
+                description.startsWith("sequence") ? 400 : 500,
+                description.startsWith("sequence") ? 10043 : 10057,
+                description);
+        assertThat(delete(fixture, seq))
+                .isEqualTo(description.equals("stream store EOF") ? STORE_EOF_RESPONSE : expected);
     }
 
     private static String delete(ClusterFixture fixture, int seq) {

@@ -32,7 +32,7 @@ final class MirroredWorkQueueTest {
             """,
             5);
 
-    private int published;
+    private int publishedCount;
 
     private JsonNode request(String subject, String body) {
         SimServer server = fixture.run().cluster().servers().stream()
@@ -51,9 +51,9 @@ final class MirroredWorkQueueTest {
 
     private void publish(int count) {
         for (int i = 0; i < count; i++) {
-            published++;
-            assertThat(request("w." + published, "").has("seq")).isTrue();
-            assertThat(request("i." + published, "").has("seq")).isTrue();
+            publishedCount++;
+            assertThat(request("w." + publishedCount, "").has("seq")).isTrue();
+            assertThat(request("i." + publishedCount, "").has("seq")).isTrue();
         }
     }
 
@@ -75,7 +75,7 @@ final class MirroredWorkQueueTest {
     private void assertReplicatedOnceAndRemoved() {
         List<String> queueSubjects = new ArrayList<>();
         List<String> interestSubjects = new ArrayList<>();
-        for (int i = 1; i <= published; i++) {
+        for (int i = 1; i <= publishedCount; i++) {
             queueSubjects.add("w." + i);
             interestSubjects.add("i." + i);
         }
@@ -105,8 +105,8 @@ final class MirroredWorkQueueTest {
     @ValueSource(strings = {"WQ", "IN", "M", "S"})
     void nothingIsLostOrDuplicatedWhenLeaderDies(String stream) {
         publish(3);
-        SimServer dead = fixture.leaderOf(new GroupRef.Stream(stream));
-        fixture.kill(dead);
+        SimServer leader = fixture.leaderOf(new GroupRef.Stream(stream));
+        fixture.kill(leader);
         fixture.advance(30 * SECOND);
         publish(3);
         fixture.advance(MINUTE);
@@ -142,7 +142,7 @@ final class MirroredWorkQueueTest {
     }
 
     @Test
-    void queueWithMirrorAndSourceRemovesMessagesBothHave() {
+    void workQueueRemovesMessagesStoredByBothMirrorAndSource() {
         request(
                 "$JS.API.STREAM.CREATE.TWO",
                 "{\"name\":\"TWO\",\"subjects\":[\"two\"],\"retention\":\"workqueue\",\"num_replicas\":3}");
@@ -189,7 +189,7 @@ final class MirroredWorkQueueTest {
      */
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
-    void sourcingStreamMissingFirstMessageSkipsOlderQueueMessages(int replicas) {
+    void sourcingStreamThatRemovedItsFirstMessageSkipsOlderQueueMessages(int replicas) {
         String streamJson = "{\"name\":\"C\",\"subjects\":[\"c\"],\"max_msgs_per_subject\":1,\"num_replicas\":3";
         request("$JS.API.STREAM.CREATE.C", streamJson + "}");
         request(

@@ -40,7 +40,7 @@ final class MirrorsAndSourcesTest {
         return CapturedJson.parse(fixture.request(server, subject, body));
     }
 
-    private JsonNode create(String name, String extraFields) {
+    private JsonNode createStream(String name, String extraFields) {
         return request("$JS.API.STREAM.CREATE." + name, "{\"name\":\"" + name + "\"," + extraFields + "}");
     }
 
@@ -80,7 +80,7 @@ final class MirrorsAndSourcesTest {
         publish("o.1", "o.2", "o.3", "o.4");
         request("$JS.API.STREAM.MSG.DELETE.O", "{\"seq\":3}");
         request("$JS.API.STREAM.PURGE.O", "{\"seq\":2}");
-        JsonNode created = create("M", "\"mirror\":{\"name\":\"O\"},\"num_replicas\":" + replicas);
+        JsonNode created = createStream("M", "\"mirror\":{\"name\":\"O\"},\"num_replicas\":" + replicas);
         assertThat(created.path("mirror").toString()).isEqualTo("{\"name\":\"O\",\"lag\":0,\"active\":-1}");
         fixture.advance(SECOND);
         publish("o.5");
@@ -99,7 +99,7 @@ final class MirrorsAndSourcesTest {
         publish("o.1");
         List<String> received = new ArrayList<>();
         TestSubscriber.subscribe(fixture, "APP", ">", (subject, body) -> received.add(subject + " " + body));
-        create("M", "\"mirror\":{\"name\":\"O\"},\"num_replicas\":3");
+        createStream("M", "\"mirror\":{\"name\":\"O\"},\"num_replicas\":3");
         fixture.advance(3 * SECOND);
         List<String> mirrorTraffic = received.stream()
                 .filter(line -> line.matches("(\\$JS\\.API\\.CONSUMER|\\$JS\\.M|o)\\..*"))
@@ -121,7 +121,7 @@ final class MirrorsAndSourcesTest {
     void emptyMirrorAdoptsSequencesOfPurgedOrigin() {
         publish("o.1", "o.2");
         request("$JS.API.STREAM.PURGE.O", "");
-        create("M", "\"mirror\":{\"name\":\"O\"}");
+        createStream("M", "\"mirror\":{\"name\":\"O\"}");
         fixture.advance(SECOND);
         JsonNode state = info("M").path("state");
         assertThat(state.path("first_seq").asInt()).isEqualTo(3);
@@ -131,12 +131,12 @@ final class MirrorsAndSourcesTest {
     @Test
     void sourcedMessagesCarryOriginHeader() {
         publish("o.1", "o.2", "o.3");
-        create("S", "\"sources\":[{\"name\":\"O\",\"filter_subject\":\"o.3\"}]");
-        create(
+        createStream("S", "\"sources\":[{\"name\":\"O\",\"filter_subject\":\"o.3\"}]");
+        createStream(
                 "T",
                 "\"sources\":[{\"name\":\"O\",\"subject_transforms\":[{\"src\":\"o.1\",\"dest\":\"x.one\"},"
                         + "{\"src\":\"o.2\",\"dest\":\"\"}]}]");
-        create("U", "\"sources\":[{\"name\":\"T\",\"opt_start_seq\":2}]");
+        createStream("U", "\"sources\":[{\"name\":\"T\",\"opt_start_seq\":2}]");
         fixture.advance(2 * SECOND);
         assertThat(messages("S")).containsExactly("1 o.3 Nats-Stream-Source: O 3 o.3 > o.3");
         assertThat(messages("T"))
@@ -148,9 +148,9 @@ final class MirrorsAndSourcesTest {
 
     @Test
     void multipleSourcesDeliverEachMessageOnce() {
-        create("P", "\"subjects\":[\"p.*\"]");
+        createStream("P", "\"subjects\":[\"p.*\"]");
         publish("o.1", "p.1");
-        create("S", "\"sources\":[{\"name\":\"O\"},{\"name\":\"P\"}],\"num_replicas\":3");
+        createStream("S", "\"sources\":[{\"name\":\"O\"},{\"name\":\"P\"}],\"num_replicas\":3");
         fixture.advance(2 * SECOND);
         request("$JS.API.STREAM.LEADER.STEPDOWN.S", "");
         fixture.advance(5 * SECOND);
@@ -181,9 +181,9 @@ final class MirrorsAndSourcesTest {
                 "1 | {'name':'O','opt_start_seq':1}                          | 2 c, 3 o.1, 4 o.2",
                 "2 | {'name':'O','opt_start_time':'2020-01-01T00:00:00Z'}    | 1 c, 2 c, 3 o.2",
             })
-    void streamWithoutFirstMessageSkipsOlderMessagesOfNewSource(int maxPerSubject, String source, String expected) {
+    void startOfNewSourceDependsOnFirstMessageAndStartOptions(int maxPerSubject, String source, String expected) {
         String settings = "\"subjects\":[\"c\"],\"max_msgs_per_subject\":" + maxPerSubject;
-        create("C", settings);
+        createStream("C", settings);
         publish("c", "o.1", "c", "o.2");
         request(
                 "$JS.API.STREAM.UPDATE.C",
@@ -201,7 +201,7 @@ final class MirrorsAndSourcesTest {
     @Test
     void idleSourceLosesNothingWhenOriginLeaderDies() {
         String settings = "\"subjects\":[\"c\"],\"max_msgs_per_subject\":1,\"num_replicas\":3";
-        create("C", settings);
+        createStream("C", settings);
         publish("o.1", "c", "c");
         request("$JS.API.STREAM.UPDATE.C", "{\"name\":\"C\"," + settings + ",\"sources\":[{\"name\":\"O\"}]}");
         SimServer originLeader = fixture.leaderOf(ORIGIN);
@@ -222,7 +222,7 @@ final class MirrorsAndSourcesTest {
     @Test
     void newLeaderDoesNotSourcePurgedMessagesAgain() {
         publish("o.1", "o.2");
-        create("S", "\"sources\":[{\"name\":\"O\"}],\"num_replicas\":3");
+        createStream("S", "\"sources\":[{\"name\":\"O\"}],\"num_replicas\":3");
         fixture.advance(SECOND);
         assertThat(messages("S")).hasSize(2);
         request("$JS.API.STREAM.PURGE.S", "");
@@ -235,8 +235,8 @@ final class MirrorsAndSourcesTest {
 
     @Test
     void newLeaderResumesAtPreviousPosition() {
-        create("M", "\"mirror\":{\"name\":\"O\"},\"num_replicas\":3");
-        create("S", "\"sources\":[{\"name\":\"O\"}],\"num_replicas\":3");
+        createStream("M", "\"mirror\":{\"name\":\"O\"},\"num_replicas\":3");
+        createStream("S", "\"sources\":[{\"name\":\"O\"}],\"num_replicas\":3");
         fixture.advance(SECOND);
         publish("o.1", "o.2");
         fixture.advance(SECOND);
@@ -250,7 +250,7 @@ final class MirrorsAndSourcesTest {
 
     @Test
     void mirrorContinuesAfterOriginLeaderStepsDown() {
-        create("M", "\"mirror\":{\"name\":\"O\"},\"num_replicas\":3");
+        createStream("M", "\"mirror\":{\"name\":\"O\"},\"num_replicas\":3");
         fixture.advance(SECOND);
         request("$JS.API.STREAM.LEADER.STEPDOWN.O", "");
         fixture.advance(SECOND);
@@ -262,7 +262,7 @@ final class MirrorsAndSourcesTest {
     /** Observed on real servers: a mirror checks every 10 s whether its origin has been silent for more than 10 s. */
     @Test
     void mirrorReconnectsAfterOriginLeaderDies() {
-        create("M", "\"mirror\":{\"name\":\"O\"},\"num_replicas\":3");
+        createStream("M", "\"mirror\":{\"name\":\"O\"},\"num_replicas\":3");
         SimServer originLeader = fixture.leaderOf(ORIGIN);
         fixture.advance(SECOND);
         assertThat(fixture.leaderOf(new GroupRef.Stream("M")))
@@ -280,10 +280,10 @@ final class MirrorsAndSourcesTest {
 
     @Test
     void mirrorRetriesMissingOriginWithBackoff() {
-        create("M", "\"mirror\":{\"name\":\"LATE\"}");
+        createStream("M", "\"mirror\":{\"name\":\"LATE\"}");
         fixture.advance(5 * SECOND);
         assertThat(info("M").path("mirror").path("active").asInt()).isEqualTo(-1);
-        create("LATE", "\"subjects\":[\"late\"]");
+        createStream("LATE", "\"subjects\":[\"late\"]");
         publish("late");
         fixture.advance(30 * SECOND);
         assertThat(messages("M")).isEmpty();
@@ -294,8 +294,8 @@ final class MirrorsAndSourcesTest {
     @Test
     void fullStreamResumesSourcingWhenSpaceIsFreed() {
         publish("o.1", "o.2", "o.3", "o.4", "o.5");
-        create("S", "\"sources\":[{\"name\":\"O\"}],\"discard\":\"new\",\"max_msgs\":2");
-        create(
+        createStream("S", "\"sources\":[{\"name\":\"O\"}],\"discard\":\"new\",\"max_msgs\":2");
+        createStream(
                 "M",
                 "\"mirror\":{\"name\":\"O\"},\"num_replicas\":3,\"discard\":\"new\",\"max_msgs\":2,\"max_msg_size\":1");
         fixture.advance(SECOND);
@@ -311,7 +311,7 @@ final class MirrorsAndSourcesTest {
 
     @Test
     void promotedMirrorCannotBecomeMirrorAgain() {
-        create("M", "\"mirror\":{\"name\":\"O\"}");
+        createStream("M", "\"mirror\":{\"name\":\"O\"}");
         assertThat(fixture.nats("request M x").text()).contains("No responders");
         fixture.advance(SECOND);
         publish("o.1");
@@ -329,7 +329,7 @@ final class MirrorsAndSourcesTest {
 
     @Test
     void originListsItsAlternates() {
-        create("M", "\"mirror\":{\"name\":\"O\"}");
+        createStream("M", "\"mirror\":{\"name\":\"O\"}");
         assertThat(info("O").path("alternates").toString())
                 .isEqualTo("[{\"name\":\"M\",\"cluster\":\"C1\"},{\"name\":\"O\",\"cluster\":\"C1\"}]");
         assertThat(info("M").has("alternates")).isFalse();
@@ -347,9 +347,9 @@ final class MirrorsAndSourcesTest {
 
     @Test
     void mirrorServesDirectGetsForItsOrigin() {
-        create("D", "\"subjects\":[\"d\"],\"allow_direct\":true");
+        createStream("D", "\"subjects\":[\"d\"],\"allow_direct\":true");
         publish("d", "d");
-        JsonNode mirror = create("M", "\"mirror\":{\"name\":\"D\"},\"num_replicas\":3");
+        JsonNode mirror = createStream("M", "\"mirror\":{\"name\":\"D\"},\"num_replicas\":3");
         assertThat(mirror.path("config").path("mirror_direct").asBoolean()).isTrue();
         assertThat(directGets("D"))
                 .as("the mirror does not respond before it has caught up")
@@ -367,7 +367,7 @@ final class MirrorsAndSourcesTest {
     @Test
     void mirrorServesNoDirectGetsIfOriginDisallowsThem() {
         publish("o.1", "o.2");
-        JsonNode mirror = create("M", "\"mirror\":{\"name\":\"O\"},\"mirror_direct\":true");
+        JsonNode mirror = createStream("M", "\"mirror\":{\"name\":\"O\"},\"mirror_direct\":true");
         assertThat(mirror.path("config").path("mirror_direct").asBoolean()).isFalse();
         fixture.advance(5 * SECOND);
         assertThat(directGets("O")).contains("No responders").doesNotContain("Nats-Stream");
@@ -379,8 +379,8 @@ final class MirrorsAndSourcesTest {
     void externalOriginIsNotResolvedLocally(String external) {
         publish("o.1");
         String origin = "{\"name\":\"O\",\"external\":" + external + "}";
-        create("M", "\"mirror\":" + origin);
-        create("S", "\"sources\":[" + origin + "]");
+        createStream("M", "\"mirror\":" + origin);
+        createStream("S", "\"sources\":[" + origin + "]");
         fixture.advance(50 * SECOND);
         for (JsonNode mirror :
                 List.of(info("M").path("mirror"), info("S").path("sources").path(0))) {
@@ -392,8 +392,8 @@ final class MirrorsAndSourcesTest {
 
     @Test
     void reportShowsMirrorAndSourceStatus() {
-        create("M", "\"mirror\":{\"name\":\"O\"}");
-        create("T", "\"sources\":[{\"name\":\"O\",\"filter_subject\":\"o.3\"},{\"name\":\"NONE\"}]");
+        createStream("M", "\"mirror\":{\"name\":\"O\"}");
+        createStream("T", "\"sources\":[{\"name\":\"O\",\"filter_subject\":\"o.3\"},{\"name\":\"NONE\"}]");
         fixture.advance(SECOND);
         assertThat(fixture.nats("stream report").text())
                 .contains("Replication Report")

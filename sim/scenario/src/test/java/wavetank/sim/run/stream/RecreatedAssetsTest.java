@@ -11,7 +11,7 @@ import wavetank.sim.run.CompletedRun;
  * Checks that a server that missed the deletion and re-creation of a stream or consumer does not bring back old state.
  */
 final class RecreatedAssetsTest {
-    private static final String CLUSTER =
+    private static final String SCENARIO_HEADER =
             """
             scenario: re-created while a server is down
             clusters: [{name: C1, servers: 3}]
@@ -30,7 +30,7 @@ final class RecreatedAssetsTest {
     @ValueSource(strings = {"kill", "stop"})
     void recreatedStreamHasNoOldMessagesOnRestartedServer(String fault) {
         CompletedRun outcome = CompletedRun.run(
-                CLUSTER
+                SCENARIO_HEADER
                         + """
                 streams: [{name: ORDERS, subjects: [orders.>], replicas: 3, leader: n1-c1, messages: 50 x 100B}]
                 timeline:
@@ -51,7 +51,7 @@ final class RecreatedAssetsTest {
     @Test
     void isolatedServerDropsItsReplicaOfOldStream() {
         CompletedRun outcome = CompletedRun.run(
-                CLUSTER
+                SCENARIO_HEADER
                         + """
                 streams: [{name: ORDERS, subjects: [orders.>], replicas: 3, leader: n1-c1, messages: 50 x 100B}]
                 timeline:
@@ -71,7 +71,7 @@ final class RecreatedAssetsTest {
     @Test
     void recreatedConsumerStartsFromBeginningOnRestartedServer() {
         CompletedRun outcome = CompletedRun.run(
-                CLUSTER
+                SCENARIO_HEADER
                         + """
                 streams: [{name: ORDERS, subjects: [orders.>], replicas: 3, leader: n1-c1, messages: 20 x 10B, consumers: [{name: W, leader: n1-c1}]}]
                 timeline:

@@ -17,7 +17,7 @@ import wavetank.sim.scenario.GroupRef;
 final class ScheduledMessagesTest {
     private static final GroupRef LATER = new GroupRef.Stream("LATER");
 
-    private static long stored(ClusterFixture fixture) {
+    private static long lastSequence(ClusterFixture fixture) {
         return fixture.leaderOf(LATER).inspectorOrNull().stream("APP", "LATER")
                 .store()
                 .lastSeq();
@@ -35,13 +35,13 @@ final class ScheduledMessagesTest {
         fixture.advance(SECOND);
         fixture.nats("pub --jetstream -H 'Nats-Schedule:@every 2s' -H Nats-Schedule-Target:l.tick l.every tick");
         fixture.advance(5 * SECOND);
-        long before = stored(fixture);
-        assertThat(before).isGreaterThan(2);
+        long sequenceBeforeKill = lastSequence(fixture);
+        assertThat(sequenceBeforeKill).isGreaterThan(2);
         fixture.kill(fixture.leaderOf(LATER));
         fixture.advance(3 * SECOND);
         fixture.await("another leader", 30 * SECOND, () -> fixture.leader(LATER).isPresent());
         fixture.advance(400 * MILLISECOND);
-        assertThat(stored(fixture)).isEqualTo(before + 1);
+        assertThat(lastSequence(fixture)).isEqualTo(sequenceBeforeKill + 1);
     }
 
     /**
@@ -86,12 +86,13 @@ final class ScheduledMessagesTest {
                   - {show: nats stream get LATER 3}
                   - {show: nats stream get LATER 4}
                 """);
-        assertThat(List.of(next(outcome, 2), next(outcome, 3), next(outcome, 4)))
-                .extracting(time -> time.getEpochSecond() - next(outcome, 2).getEpochSecond())
+        assertThat(List.of(nextScheduledTime(outcome, 2), nextScheduledTime(outcome, 3), nextScheduledTime(outcome, 4)))
+                .extracting(time ->
+                        time.getEpochSecond() - nextScheduledTime(outcome, 2).getEpochSecond())
                 .containsExactly(0L, 20L, 40L);
     }
 
-    private static Instant next(CompletedRun outcome, int seq) {
+    private static Instant nextScheduledTime(CompletedRun outcome, int seq) {
         return Instant.parse(outcome.lines("nats stream get LATER " + seq, "Nats-Schedule-Next:")
                 .get(0)
                 .replaceAll(".*Next: ", ""));

@@ -9,7 +9,7 @@ import wavetank.sim.run.CompletedRun;
 
 /** Checks that a replica whose catch-up stalls is still reported with its lag. */
 final class StalledCatchupTest {
-    private static final String INFO = "nats stream info ORDERS";
+    private static final String STREAM_INFO_COMMAND = "nats stream info ORDERS";
 
     @Test
     void lagIsReportedUntilCatchUpResumes() {
@@ -33,15 +33,15 @@ final class StalledCatchupTest {
                 """);
         assertThat(outcome.failures()).isEmpty();
         List<String> rows = IntStream.rangeClosed(1, 3)
-                .mapToObj(run -> outcome.output(run, INFO)
+                .mapToObj(executionNumber -> outcome.output(executionNumber, STREAM_INFO_COMMAND)
                         .lines()
                         .filter(l -> l.contains("n4-c1"))
                         .findFirst()
                         .orElseThrow())
                 .toList();
-        String behind = rows.get(0).replaceAll(".*, ([0-9,]+ operations behind)$", "$1");
-        assertThat(behind).matches("\\d{3} operations behind");
-        assertThat(rows.get(1)).endsWith(behind);
+        String lagText = rows.get(0).replaceAll(".*, ([0-9,]+ operations behind)$", "$1");
+        assertThat(lagText).matches("\\d{3} operations behind");
+        assertThat(rows.get(1)).endsWith(lagText);
         assertThat(rows.get(2)).as("a follower, or leader by now").doesNotContain("outdated", "behind");
     }
 }

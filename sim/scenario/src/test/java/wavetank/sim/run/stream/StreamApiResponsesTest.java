@@ -19,9 +19,9 @@ import wavetank.sim.scenario.GroupRef;
 
 /** Tests the responses to stream create and update requests, as observed on real servers. */
 final class StreamApiResponsesTest {
-    private static final String CREATE = "$JS.API.STREAM.CREATE.S";
+    private static final String CREATE_SUBJECT = "$JS.API.STREAM.CREATE.S";
 
-    private final ClusterFixture fixture = ClusterFixture.start(ClusterFixture.FIVE, 3);
+    private final ClusterFixture fixture = ClusterFixture.start(ClusterFixture.FIVE_SERVERS, 3);
 
     private JsonNode request(String subject, String body) {
         JsonNode response = CapturedJson.parse(fixture.request(fixture.server("n1-c1"), subject, body));
@@ -39,7 +39,7 @@ final class StreamApiResponsesTest {
 
     @Test
     void scaleDownToOneReplicaRespondsAsUpdate() {
-        request(CREATE, config(3));
+        request(CREATE_SUBJECT, config(3));
         JsonNode response = update(1);
         assertThat(response.path("type").asString()).endsWith("stream_update_response");
         assertThat(response.has("did_create")).isFalse();
@@ -48,7 +48,7 @@ final class StreamApiResponsesTest {
 
     @Test
     void scaleUpRespondsBeforeNewGroupHasLeader() {
-        request(CREATE, config(1));
+        request(CREATE_SUBJECT, config(1));
         JsonNode cluster = update(3).path("cluster");
         assertThat(cluster.path("raft_group").asString()).startsWith("S-R3F-");
         assertThat(cluster.has("leader")).isFalse();
@@ -60,21 +60,21 @@ final class StreamApiResponsesTest {
     /** Two of the stream's three servers are killed in a five-server cluster. */
     @Test
     void leaderlessStreamIsDeletedWithoutResponse() {
-        request(CREATE, config(3));
+        request(CREATE_SUBJECT, config(3));
         GroupRef stream = new GroupRef.Stream("S");
         fixture.kill(fixture.leaderOf(stream), fixture.followers(stream).get(0));
         fixture.advance(30 * SECOND);
-        SimServer last = fixture.run().inspector().peers(stream).stream()
+        SimServer survivor = fixture.run().inspector().peers(stream).stream()
                 .filter(SimServer::isRunning)
                 .findFirst()
                 .orElseThrow();
-        assertThat(fixture.request(last, "$JS.API.STREAM.DELETE.S", "")).doesNotContain("success");
-        assertThat(fixture.request(last, "$JS.API.STREAM.NAMES", "")).contains("\"total\":0");
+        assertThat(fixture.request(survivor, "$JS.API.STREAM.DELETE.S", "")).doesNotContain("success");
+        assertThat(fixture.request(survivor, "$JS.API.STREAM.NAMES", "")).contains("\"total\":0");
     }
 
     @Test
     void leaderChangeAfterUpdateDoesNotRepeatCreateAdvisory() {
-        request(CREATE, config(3));
+        request(CREATE_SUBJECT, config(3));
         request("$JS.API.STREAM.UPDATE.S", config(3).replace("{", "{\"max_msgs\":7,"));
         List<String> advisories = new ArrayList<>();
         TestSubscriber.subscribe(
@@ -85,7 +85,7 @@ final class StreamApiResponsesTest {
 
     @Test
     void formerLeaderDoesNotRespondAfterStepDown() {
-        request(CREATE, config(3));
+        request(CREATE_SUBJECT, config(3));
         request("$JS.API.STREAM.LEADER.STEPDOWN.S", "");
         List<String> audits = new ArrayList<>();
         TestSubscriber.subscribe(fixture, "APP", "$JS.EVENT.ADVISORY.API", (subject, body) -> audits.add(subject));
@@ -96,7 +96,7 @@ final class StreamApiResponsesTest {
     @Test
     void streamCanStoreAdvisories() {
         request("$JS.API.STREAM.CREATE.EVENTS", "{\"name\":\"EVENTS\",\"subjects\":[\"$JS.EVENT.ADVISORY.STREAM.>\"]}");
-        request(CREATE, config(3));
+        request(CREATE_SUBJECT, config(3));
         JsonNode stored =
                 request("$JS.API.STREAM.MSG.GET.EVENTS", "{\"last_by_subj\":\"$JS.EVENT.ADVISORY.STREAM.CREATED.S\"}");
         assertThat(stored.path("message").path("seq").asInt()).isPositive();
@@ -109,10 +109,10 @@ final class StreamApiResponsesTest {
 
     @Test
     void clientGetsOneResponseWhenSeveralServersRespond() {
-        request(CREATE, config(3));
+        request(CREATE_SUBJECT, config(3));
         SimClient client = fixture.run().cluster().connect(fixture.server("n1-c1"), "APP", "app");
         List<Payload> responses = new ArrayList<>();
-        client.request(CREATE, Headers.NONE, Payload.of(config(3)), new ResponseListener() {
+        client.request(CREATE_SUBJECT, Headers.NONE, Payload.of(config(3)), new ResponseListener() {
             @Override
             public void onResponse(Headers headers, Payload payload) {
                 responses.add(payload);

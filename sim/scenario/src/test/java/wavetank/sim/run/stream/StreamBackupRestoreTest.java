@@ -32,7 +32,7 @@ import wavetank.sim.scenario.GroupRef;
 
 /** Tests the stream snapshot and restore API. The {@code shop} backup was created by nats-server 2.14.5. */
 final class StreamBackupRestoreTest {
-    private static final byte[] SHOP = archive();
+    private static final byte[] SHOP_ARCHIVE = archive();
     private static final String SHOP_META = RunResources.resource("/backup/shop.json");
 
     private static byte[] archive() {
@@ -56,7 +56,7 @@ final class StreamBackupRestoreTest {
     }
 
     /** Publishes incompressible 1 KiB messages. */
-    private static void fill(ClusterFixture fixture, int messages) {
+    private static void publishMessages(ClusterFixture fixture, int messages) {
         Random random = new Random(1);
         for (int i = 0; i < messages; i++) {
             StringBuilder body = new StringBuilder();
@@ -74,7 +74,7 @@ final class StreamBackupRestoreTest {
     @Test
     void realBackupIsRestoredToAllReplicas() {
         ClusterFixture fixture = clusterOf(3);
-        String response = new BackupClient(fixture).restore("SHOP", metaWithReplicas(3), SHOP);
+        String response = new BackupClient(fixture).restore("SHOP", metaWithReplicas(3), SHOP_ARCHIVE);
         assertThat(CapturedJson.parse(response).path("state").path("messages").asInt())
                 .isEqualTo(10);
         fixture.advance(5 * SECOND);
@@ -93,14 +93,14 @@ final class StreamBackupRestoreTest {
     @ValueSource(ints = {1, 3})
     void restoredConsumersKeepTheirState(int servers) {
         ClusterFixture fixture = clusterOf(servers);
-        new BackupClient(fixture).restore("SHOP", metaWithReplicas(servers), SHOP);
+        new BackupClient(fixture).restore("SHOP", metaWithReplicas(servers), SHOP_ARCHIVE);
         fixture.advance(SECOND);
-        JsonNode pick = request(fixture, "CONSUMER.INFO.SHOP.PICK");
-        assertThat(pick.path("delivered").path("consumer_seq").asInt()).isEqualTo(5);
-        assertThat(pick.path("delivered").path("stream_seq").asInt()).isEqualTo(12);
-        assertThat(pick.path("ack_floor").path("stream_seq").asInt()).isEqualTo(8);
-        assertThat(pick.path("num_ack_pending").asInt()).isEqualTo(3);
-        assertThat(pick.path("num_pending").asInt()).isEqualTo(6);
+        JsonNode consumerInfo = request(fixture, "CONSUMER.INFO.SHOP.PICK");
+        assertThat(consumerInfo.path("delivered").path("consumer_seq").asInt()).isEqualTo(5);
+        assertThat(consumerInfo.path("delivered").path("stream_seq").asInt()).isEqualTo(12);
+        assertThat(consumerInfo.path("ack_floor").path("stream_seq").asInt()).isEqualTo(8);
+        assertThat(consumerInfo.path("num_ack_pending").asInt()).isEqualTo(3);
+        assertThat(consumerInfo.path("num_pending").asInt()).isEqualTo(6);
     }
 
     /**
@@ -111,16 +111,16 @@ final class StreamBackupRestoreTest {
     void backupAndRestoreRoundTrip() {
         ClusterFixture fixture = clusterOf(3);
         BackupClient client = new BackupClient(fixture);
-        client.restore("SHOP", metaWithReplicas(3).replace("\"max_msgs\": 12", "\"max_msgs\": -1"), SHOP);
+        client.restore("SHOP", metaWithReplicas(3).replace("\"max_msgs\": 12", "\"max_msgs\": -1"), SHOP_ARCHIVE);
         List<String> events = new ArrayList<>();
         TestSubscriber.subscribe(fixture, "APP", "$JS.EVENT.ADVISORY.STREAM.>", (subject, body) -> events.add(subject));
 
-        fill(fixture, 20);
+        publishMessages(fixture, 20);
         JsonNode before = request(fixture, "STREAM.INFO.SHOP");
 
         String meta = client.requestBackup("SHOP", 2_048);
         StringBuilder finalStatus = new StringBuilder();
-        byte[] archive = client.receive(true, finalStatus);
+        byte[] archive = client.receiveBackup(true, finalStatus);
         assertThat(finalStatus).hasToString("NATS/1.0 204");
         request(fixture, "STREAM.DELETE.SHOP");
         client.restore("SHOP", meta, archive);
@@ -145,11 +145,11 @@ final class StreamBackupRestoreTest {
     void backupStopsWhenChunksAreNotAcknowledged() {
         ClusterFixture fixture = clusterOf(3);
         BackupClient client = new BackupClient(fixture);
-        client.restore("SHOP", SHOP_META, SHOP);
-        fill(fixture, 5);
+        client.restore("SHOP", SHOP_META, SHOP_ARCHIVE);
+        publishMessages(fixture, 5);
         client.requestBackup("SHOP", 2_048);
         StringBuilder finalStatus = new StringBuilder();
-        assertThat(client.receive(false, finalStatus)).hasSize(2_048);
+        assertThat(client.receiveBackup(false, finalStatus)).hasSize(2_048);
         assertThat(finalStatus).hasToString("NATS/1.0 408 No Flow Response");
     }
 
@@ -157,13 +157,13 @@ final class StreamBackupRestoreTest {
     void abandonedBackupDoesNotBlockNextOne() {
         ClusterFixture fixture = clusterOf(3);
         BackupClient client = new BackupClient(fixture);
-        client.restore("SHOP", SHOP_META, SHOP);
-        fill(fixture, 5);
+        client.restore("SHOP", SHOP_META, SHOP_ARCHIVE);
+        publishMessages(fixture, 5);
         client.requestBackup("SHOP", 2_048);
         client.unsubscribe();
-        BackupClient next = new BackupClient(fixture);
-        next.requestBackup("SHOP", 2_048);
-        assertThat(next.receive(true, new StringBuilder())).hasSizeGreaterThan(5_000);
+        BackupClient secondClient = new BackupClient(fixture);
+        secondClient.requestBackup("SHOP", 2_048);
+        assertThat(secondClient.receiveBackup(true, new StringBuilder())).hasSizeGreaterThan(5_000);
     }
 
     @Test
@@ -173,14 +173,14 @@ final class StreamBackupRestoreTest {
         client.beginRestore("SHOP", SHOP_META);
         fixture.advance(6 * SECOND);
         assertThat(request(fixture, "STREAM.NAMES").path("total").asInt()).isZero();
-        assertThat(client.restore("SHOP", SHOP_META, SHOP)).contains("\"messages\":10");
+        assertThat(client.restore("SHOP", SHOP_META, SHOP_ARCHIVE)).contains("\"messages\":10");
     }
 
     @Test
     void rejectsBackupWithExcessiveSequenceRange() {
         WallClock clock = new WallClock(Instant.EPOCH);
         BackupFormat.Reader reader = new BackupArchive().reader(clock);
-        reader.accept(SHOP);
+        reader.accept(SHOP_ARCHIVE);
         StreamBackup shop = ((BackupFormat.Content.Valid) reader.finish()).backup();
         ByteArrayOutputStream archive = new ByteArrayOutputStream();
         new BackupArchive()
@@ -194,7 +194,7 @@ final class StreamBackupRestoreTest {
     }
 
     @Test
-    void serversSurviveCrashDuringRestore() {
+    void crashDuringRestoreLeavesEmptyStream() {
         ClusterFixture fixture = clusterOf(3);
         BackupClient client = new BackupClient(fixture);
         client.beginRestore("SHOP", metaWithReplicas(3));

@@ -19,7 +19,7 @@ final class StreamResetTest {
     private static final GroupRef ORDERS = new GroupRef.Stream("ORDERS");
 
     private final ClusterFixture fixture = ClusterFixture.start(
-            ClusterFixture.FIVE
+            ClusterFixture.FIVE_SERVERS
                     + "streams: [{name: ORDERS, subjects: [orders.>], replicas: 3, consumers: [{name: WORK}]}]\n",
             1);
 

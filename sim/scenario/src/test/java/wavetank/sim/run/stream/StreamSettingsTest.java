@@ -68,7 +68,7 @@ final class StreamSettingsTest {
 
     /** Sends each group of messages without waiting for responses. In the capture, blank lines separate the groups. */
     @Test
-    void inFlightMessagesCountTowardChecks() {
+    void publishChecksIncludeInFlightMessages() {
         SoftAssertions softly = new SoftAssertions();
         for (String group :
                 RunResources.resource("captured/concurrent-publishes.tsv").split("\n\n")) {
@@ -129,10 +129,12 @@ final class StreamSettingsTest {
         fixture.advance(9 * SECOND);
         assertThat(received).hasSize(1);
         fixture.advance(2 * SECOND);
-        String type = "{\"type\":\"io.nats.jetstream.advisory.v1.stream_batch_abandoned\",\"stream\":\"B\",\"batch\":";
+        String advisoryPrefix =
+                "{\"type\":\"io.nats.jetstream.advisory.v1.stream_batch_abandoned\",\"stream\":\"B\",\"batch\":";
         assertThat(received)
                 .containsExactly(
-                        type + "\"gap\",\"reason\":\"incomplete\"}", type + "\"late\",\"reason\":\"timeout\"}");
+                        advisoryPrefix + "\"gap\",\"reason\":\"incomplete\"}",
+                        advisoryPrefix + "\"late\",\"reason\":\"timeout\"}");
     }
 
     /** Twenty concurrent increments all count, and the next leader continues from their sum. */
@@ -149,9 +151,9 @@ final class StreamSettingsTest {
         fixture.advance(SECOND);
         fixture.kill(fixture.leaderOf(new GroupRef.Stream("H")));
         fixture.advance(15 * SECOND);
-        SimServer next = fixture.leaderOf(new GroupRef.Stream("H"));
+        SimServer newLeader = fixture.leaderOf(new GroupRef.Stream("H"));
         SimConnection connection = new SimConnection(
-                fixture.run().cluster(), fixture.run().cluster().connect(next, "APP", "app"));
+                fixture.run().cluster(), fixture.run().cluster().connect(newLeader, "APP", "app"));
         CliConnection.RequestResult response =
                 connection.request("h.a", Headers.of("Nats-Incr", "-5"), Payload.EMPTY, 5 * SECOND);
         assertThat(((CliConnection.RequestResult.Success) response)

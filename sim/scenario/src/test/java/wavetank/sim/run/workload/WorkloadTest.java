@@ -7,8 +7,8 @@ import wavetank.sim.run.CompletedRun;
 
 /** Tests the purge, delete and get workloads with invariant checks enabled. */
 final class WorkloadTest {
-    private static final String INFO_OF_KEPT = "nats stream info KEPT";
-    private static final String INFO_OF_HOLES = "nats stream info HOLES";
+    private static final String KEPT_INFO_COMMAND = "nats stream info KEPT";
+    private static final String HOLES_INFO_COMMAND = "nats stream info HOLES";
 
     @Test
     void purgesAndDeletionsContinueUnderNextLeader() {
@@ -29,9 +29,9 @@ final class WorkloadTest {
                 show: [nats stream info KEPT, nats stream info HOLES]
                 """);
         assertThat(outcome.failures()).isEmpty();
-        assertThat(outcome.lines(INFO_OF_KEPT, "  Messages:")).containsExactly("Messages: 7");
-        assertThat(deleted(outcome, 1)).isEqualTo(3);
-        assertThat(deleted(outcome, 2)).isBetween(5, 14);
+        assertThat(outcome.lines(KEPT_INFO_COMMAND, "  Messages:")).containsExactly("Messages: 7");
+        assertThat(deletedCount(outcome, 1)).isEqualTo(3);
+        assertThat(deletedCount(outcome, 2)).isBetween(5, 14);
     }
 
     @Test
@@ -47,8 +47,8 @@ final class WorkloadTest {
         assertThat(outcome.failures()).isEmpty();
     }
 
-    private static int deleted(CompletedRun outcome, int n) {
-        String count = outcome.output(n, INFO_OF_HOLES)
+    private static int deletedCount(CompletedRun outcome, int n) {
+        String count = outcome.output(n, HOLES_INFO_COMMAND)
                 .lines()
                 .filter(line -> line.contains("Deleted Messages:"))
                 .findFirst()
