@@ -410,12 +410,14 @@ public final class JetStreamServer {
 
     // ---- inspection by the simulator
 
-    /** Returns the sender block for a system message, and advances its sequence number. */
+    /** Returns the {@code server} field for a system message, and advances the sequence number in it. */
     public ServerInfo nextServerInfo() {
         return reporter.serverInfo();
     }
 
-    /** Returns the targets of this server's outbound gateway connections, one per remote cluster. */
+    /**
+     * Returns the indexes of the servers to which this server has outbound gateway connections, one per remote cluster.
+     */
     public List<Integer> gateways() {
         return new GatewaySelector(status)
                 .outbound().stream().map(ServerSockets.Peer::index).toList();

@@ -4,8 +4,8 @@ import wavetank.core.api.consumer.ConsumerConfig;
 import wavetank.core.api.consumer.Delivery;
 
 /**
- * The protocol between the leader of a mirror or sourcing stream and its consumer on the origin. The deliver subject
- * identifies the attempt.
+ * The protocol between the leader of a mirror or sourcing stream and its consumer on the origin stream. Each request
+ * for a consumer uses a new deliver subject, which tells its messages from those of earlier consumers.
  */
 public sealed interface SourceMessage {
     /**

@@ -63,7 +63,10 @@ public final class SourceReplicator {
     /** Timeout of a create request. A request for a missing stream gets no response. */
     private static final long RESPONSE_TIMEOUT = 30 * SECOND;
 
-    /** Additional delay after each request that times out (measured on nats-server: requests at 0, 40 and 90 s). */
+    /**
+     * Increase of the retry delay with each request that times out (measured on nats-server: requests at 0, 40 and 90
+     * s).
+     */
     private static final long BACKOFF_STEP = 10 * SECOND;
 
     /** Delay before retrying after the stream rejects a message (measured on nats-server). */
@@ -245,7 +248,7 @@ public final class SourceReplicator {
     /**
      * Returns the start time, or {@link ApiTime#ZERO} to start at the beginning. A sourcing stream whose first message
      * is gone may already have deleted messages from this origin. To avoid sourcing them again, it starts no earlier
-     * than its own last message, as does a source with a configured start time.
+     * than the time of its own last message. The same lower bound applies to a source with a configured start time.
      */
     private Instant startTime() {
         Instant configured = source.startTime();
@@ -371,7 +374,11 @@ public final class SourceReplicator {
         lastOriginSeq = delivery.streamSeq();
     }
 
-    /** Stores a mirrored message. {@code time} is the origin's timestamp in Unix nanoseconds. */
+    /**
+     * Stores a mirrored message, and returns whether the stream accepted it.
+     *
+     * @param time the origin's timestamp in Unix nanoseconds
+     */
     private boolean storeMirrored(Delivery delivery, String time) {
         return stream.appendMirrored(new StoredMessage(
                 delivery.streamSeq(),

@@ -41,7 +41,11 @@ final class AtomicBatchHandler {
         /** Proposes a complete and valid batch. */
         void proposeBatch(StreamOp.Batch batch);
 
-        /** Reports a batch that is {@code large}, {@code incomplete} or hit its {@code timeout}. */
+        /**
+         * Reports an abandoned batch.
+         *
+         * @param reason {@code large}, {@code incomplete} or {@code timeout}
+         */
         void onAbandoned(String id, String reason);
     }
 
@@ -76,7 +80,7 @@ final class AtomicBatchHandler {
      * Stages a message. If it commits its batch, validates and proposes the batch; otherwise responds immediately.
      *
      * @param nextSeq the sequence that the next proposed message receives
-     * @param lseq the preceding sequence, including failed operations
+     * @param lseq {@code nextSeq - 1} plus the number of failed operations
      */
     void stage(StreamConfig config, PublishRequest publish, Inbox reply, long nextSeq, long lseq) {
         ApiError error = checkMessage(config, publish);

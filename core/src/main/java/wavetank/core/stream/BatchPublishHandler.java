@@ -56,7 +56,7 @@ final class BatchPublishHandler {
      * Handles one message of a batch and proposes whatever is ready to be stored.
      *
      * @param nextSeq the sequence that the next proposed message receives
-     * @param lseq the preceding sequence, including failed operations
+     * @param lseq {@code nextSeq - 1} plus the number of failed operations
      */
     void onPublish(StreamConfig config, PublishRequest publish, Inbox reply, long nextSeq, long lseq) {
         if (!FastBatchReply.isFastBatch(publish.reply())) {

@@ -35,7 +35,11 @@ final class CounterHandler {
             PublishValidator.EXPECTED_LAST_SUBJECT_SEQUENCE,
             PublishValidator.EXPECTED_LAST_SUBJECT_SEQUENCE_SUBJECT);
 
-    /** The total of a subject, including the given number of proposed messages that are not yet stored. */
+    /**
+     * The total of a subject, including its proposed messages that are not yet stored.
+     *
+     * @param inflight the number of those messages
+     */
     private record Total(BigInteger value, CounterSources sources, int inflight) {
         static final Total ZERO = new Total(BigInteger.ZERO, CounterSources.NONE, 0);
     }

@@ -18,7 +18,7 @@ import wavetank.core.stream.store.StreamStore;
  * {@code getDirectRequest}, {@code getDirectMulti}).
  */
 public final class DirectGetHandler {
-    /** NATS {@code maxAllowedResponses}. */
+    /** The most subjects that one multi-subject get may match (NATS {@code maxAllowedResponses}). */
     private static final int MAX_SUBJECTS = 1_024;
 
     /** Byte limit of a request that sets none (NATS {@code MAX_PENDING_SIZE}). */
@@ -108,8 +108,8 @@ public final class DirectGetHandler {
     }
 
     /**
-     * Sends a batch. A negative batch size returns only the pending count. Without headers, sent messages are not
-     * subtracted from that count.
+     * Sends a batch. For a negative batch size, only the pending count is sent. If the request disables headers, sent
+     * messages are not subtracted from that count.
      */
     private void sendBatch(ApiRequest.MessageGet get) {
         List<String> filters = get.nextBySubject().isEmpty() ? List.of() : List.of(get.nextBySubject());

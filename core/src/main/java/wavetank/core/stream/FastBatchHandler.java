@@ -194,7 +194,7 @@ final class FastBatchHandler {
         advanceIfIdle(batch);
     }
 
-    /** Marks all received messages as processed if none is in flight. */
+    /** Advances the last stored sequence to the last received one if no message is in flight. */
     private static void advanceIfIdle(Batch batch) {
         if (batch.pending == 0) {
             batch.lastStored = batch.lastReceived;

@@ -57,7 +57,7 @@ final class MessageScheduler {
      */
     private final SortedSet<String> inflight = new TreeSet<>();
 
-    /** Time of the current timer, or {@link Micros#NEVER}. Other timers are stale. */
+    /** Virtual time (µs) of the current timer, or {@link Micros#NEVER}. Timers set for other times are ignored. */
     private long timerAt = Micros.NEVER;
 
     /** Creates the scheduler and loads the stored schedules. {@code publisher} has an effect only on the leader. */
@@ -125,8 +125,9 @@ final class MessageScheduler {
     }
 
     /**
-     * Validates the scheduler headers of a client's message. A client may set them only to cancel a schedule that is
-     * stored, in flight or in the same batch.
+     * Validates the scheduler headers of a client's message. A client may set them only to cancel a schedule. The
+     * latest message on the schedule's subject, whether stored, in flight or in the same batch, must be a schedule or
+     * absent.
      */
     static @Nullable ApiError validateCancellation(
             StreamConfig config,

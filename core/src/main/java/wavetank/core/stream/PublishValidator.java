@@ -135,9 +135,7 @@ final class PublishValidator {
                 && checkDiscardNew(config, publish, NO_INFLIGHT) == null;
     }
 
-    /**
-     * Returns whether a message exceeds the limits of an unreplicated mirror. Replicated mirrors accept every message.
-     */
+    /** Returns whether a message exceeds the limits of an unreplicated mirror. Replicated mirrors skip this check. */
     boolean exceedsLimits(StreamConfig config, StoredMessage message) {
         PublishRequest publish =
                 new PublishRequest(message.subject(), message.headers(), message.payload(), Inbox.NONE);

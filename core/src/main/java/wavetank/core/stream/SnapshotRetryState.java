@@ -12,7 +12,7 @@ import wavetank.core.raft.SnapshotResult;
  * follower receives all of it.
  */
 final class SnapshotRetryState {
-    /** NATS {@code compactMinInterval}. */
+    /** The timer period after a failure (NATS {@code compactMinInterval}). */
     private static final long RETRY_PERIOD = 15 * SECOND;
 
     /** A snapshot is forced after more than this many consecutive failures. */

@@ -63,7 +63,10 @@ public final class StreamNode implements StateMachine, StreamCatchupReceiver.Rep
     /** Number of committed messages that were rejected and consumed no sequence (NATS {@code clfs}). */
     private long clfs;
 
-    /** The sequence stamped on the next proposal, or 0 if it must be recomputed from the store (NATS {@code clseq}). */
+    /**
+     * The last proposed sequence plus {@link #clfs}, which the next proposal carries so that replicas can detect gaps.
+     * It is 0 if it must be recomputed from the store (NATS {@code clseq}).
+     */
     private long clseq;
 
     private boolean stopped;
@@ -325,8 +328,8 @@ public final class StreamNode implements StateMachine, StreamCatchupReceiver.Rep
     }
 
     /**
-     * Proposes a message from the mirrored stream, keeping its sequence and timestamp. Returns false if it cannot be
-     * stored.
+     * Proposes a message from the mirrored stream, keeping its sequence and timestamp, unless its sequence has already
+     * been passed. Returns false if it cannot be stored.
      */
     public boolean appendMirrored(StoredMessage message) {
         skipTo(message.seq() - 1);

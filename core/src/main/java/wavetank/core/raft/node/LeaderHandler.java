@@ -54,7 +54,10 @@ final class LeaderHandler {
         }
     }
 
-    /** Steps down if the leader is overrun. There is no transfer, because the followers are probably overrun too. */
+    /**
+     * Steps down if the leader is overrun, and returns whether it did. Leadership is not transferred, because the
+     * followers are probably overrun too.
+     */
     private static boolean stepDownIfOverrun(RaftState node, long now, RaftEffects out) {
         if (!node.profile().protectsFromOverrun() || !isOverrun(node)) {
             return false;
@@ -68,7 +71,7 @@ final class LeaderHandler {
         return true;
     }
 
-    /** NATS {@code isLeaderOverrun}. */
+    /** Returns whether too many entries are uncommitted or unapplied (NATS {@code isLeaderOverrun}). */
     private static boolean isOverrun(RaftState node) {
         long commit = node.progress.effectiveCommit();
         return node.overrun.isOverrun(Math.max(node.lastIndex() - commit, commit - node.progress.effectiveApplied()));
@@ -95,8 +98,8 @@ final class LeaderHandler {
     }
 
     /**
-     * Counts an acknowledgement for exactly its index, and only for an entry of the current term (NATS {@code
-     * trackResponse}; Raft §5.4.2).
+     * Counts an acknowledgement if it is for an entry of the current term. It does not count for earlier indexes (NATS
+     * {@code trackResponse}; Raft §5.4.2).
      */
     private static void onAck(RaftState node, long now, Message ack, RaftEffects out) {
         int peer = ack.from;

@@ -15,7 +15,12 @@ import wavetank.core.raft.storage.RaftSnapshot;
 final class LogConflictResolver {
     private LogConflictResolver() {}
 
-    /** Truncates the log, installs a snapshot or requests a catch-up. Returns true if the entry can now be appended. */
+    /**
+     * Truncates the log, installs a snapshot or requests a catch-up.
+     *
+     * @param live whether the entry comes from normal replication rather than from a catch-up
+     * @return true if the entry can now be appended
+     */
     static boolean resolve(RaftState node, long now, Message message, boolean live, RaftEffects out) {
         if (message.prevIndex <= node.lastIndex()) {
             return resolveOverlap(node, now, message, live, out);

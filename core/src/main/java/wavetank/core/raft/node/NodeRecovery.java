@@ -16,7 +16,7 @@ final class NodeRecovery {
         assert !storage.isEmpty() : "storage has no peer set";
         boolean isNew = node.isInitializing();
         storage.load(node.profile().discardsCorruptReplicas());
-        // Like a vote for itself, a vote for an unknown peer blocks all other candidates.
+        // A stored vote for an unknown peer is restored as a self-vote, which also blocks all other candidates.
         node.restoreTermAndVote(now, storage.term(), storage.hasVotedForUnknownPeer() ? node.self() : storage.vote());
         storage.openLog();
         if (storage.isSnapshotCorrupt() && !handleCorruptSnapshot(node, out)) {

@@ -133,7 +133,7 @@ public abstract class RaftState implements RaftView {
     void becomeLeader(long now, long firstIndex, RaftEffects out) {
         transferTarget = false;
         if (logLossRecovery != null) {
-            completeLogLossRecovery(); // such a node wins only if all logs are empty
+            completeLogLossRecovery(); // a recovering node wins an election only if all logs are empty
         }
         updateLeader(self, out);
         transitionTo(Role.LEADER, TransitionReason.ELECTION_WON);
@@ -272,7 +272,7 @@ public abstract class RaftState implements RaftView {
         lastIndex = index;
     }
 
-    /** Returns whether a write of the given kind succeeds now. */
+    /** Returns whether a write of the given kind succeeds now. A failure closes the node. */
     boolean tryWrite(WriteKind kind, RaftEffects out) {
         if (storage.hasNoWriteFaults()) {
             return true;
@@ -281,7 +281,7 @@ public abstract class RaftState implements RaftView {
         return checkWritable(out);
     }
 
-    /** NATS {@code setWriteErr}. */
+    /** Returns whether the storage is writable, and closes the node if it is not (NATS {@code setWriteErr}). */
     private boolean checkWritable(RaftEffects out) {
         String error = storage.writeError();
         if (error != null && role != Role.CLOSED) {

@@ -66,7 +66,7 @@ final class Replicator {
         }
     }
 
-    /** Returns whether a quorum has acknowledged exactly this index. */
+    /** Returns whether a quorum has acknowledged this index. Acknowledgements of later indexes do not count. */
     static boolean isAckedByQuorum(RaftState node, long index) {
         return node.protocol.countReplicas(node, index) >= node.members.quorum();
     }

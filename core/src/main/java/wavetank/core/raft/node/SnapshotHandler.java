@@ -16,7 +16,7 @@ import wavetank.core.raft.storage.WriteKind;
 final class SnapshotHandler {
     private SnapshotHandler() {}
 
-    /** NATS {@code NeedSnapshot}. */
+    /** Returns whether there is no snapshot although more than one entry is applied (NATS {@code NeedSnapshot}). */
     static boolean isNeeded(@Nullable RaftSnapshot latest, long applied) {
         return latest == null && applied > 1;
     }
@@ -119,7 +119,7 @@ final class SnapshotHandler {
         node.progress.setCommit(index);
         node.progress.setPendingSnapshotEntry(0);
         node.resetInitializing(now);
-        // As in NATS, the catch-up signal precedes a first snapshot and follows a replacement.
+        // As in NATS, the catch-up is signalled before the node's first snapshot, but after one that replaces another.
         if (hadSnapshot) {
             out.snapshotReceived(index);
             node.signalCatchup(out);

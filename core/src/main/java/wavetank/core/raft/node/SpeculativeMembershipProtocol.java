@@ -81,7 +81,7 @@ class SpeculativeMembershipProtocol implements MembershipProtocol {
         }
     }
 
-    /** NATS {@code processAppendEntry}. */
+    /** Applies the change before it is committed and marks it as pending (NATS {@code processAppendEntry}). */
     @Override
     public void onStored(RaftState node, long now, int peer, boolean removal, RaftEffects out) {
         node.members.beginChange(node.lastIndex(), peer, removal);

@@ -30,7 +30,7 @@ final class TextbookMembershipProtocol extends SpeculativeMembershipProtocol {
         }
     }
 
-    /** The change took effect when it was stored. A later change in the log stays pending. */
+    /** Completes the change, which took effect when it was stored. A later change in the log stays pending. */
     @Override
     public void onCommitted(RaftState node, long now, long index, int peer, boolean removal, RaftEffects out) {
         PeerSetUpdater.updateRemovalMark(node, now, peer, removal);

@@ -8,7 +8,7 @@ import static wavetank.core.raft.Role.LEADER;
 import java.util.List;
 import wavetank.core.raft.Role;
 
-/** The causes of a role change. Each constant lists the new role and the roles that the node may have before. */
+/** The causes of a role change. Each constant lists the new role, followed by the permitted previous roles. */
 enum TransitionReason {
     ELECTION_TIMEOUT(CANDIDATE, FOLLOWER, CANDIDATE),
     ELECTION_WON(LEADER, CANDIDATE),

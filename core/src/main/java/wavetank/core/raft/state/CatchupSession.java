@@ -7,10 +7,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Leader-side progress and flow control of one follower's catch-up (NATS {@code runCatchup}). */
 public final class CatchupSession {
-    /** NATS {@code maxOutstanding}. Checked before each entry, so the last entry of a burst may exceed it. */
+    /**
+     * The limit on unacknowledged bytes (NATS {@code maxOutstanding}). It is checked before each entry, so the last
+     * entry of a burst may exceed it.
+     */
     private static final int MAX_OUTSTANDING_BYTES = 2 * 1024 * 1024;
 
-    /** NATS {@code activityInterval}. */
+    /** The time without a response after which the catch-up is abandoned (NATS {@code activityInterval}). */
     private static final long ACTIVITY_TIMEOUT = 2 * SECOND;
 
     private int peer;

@@ -11,7 +11,8 @@ import wavetank.core.raft.log.EntryBatch;
  * State that a node needs only while it is the leader: timers, queued proposals, acknowledgements and catch-ups. One
  * instance is reused for all of the node's terms, so that elections do not allocate. All times are virtual µs.
  *
- * <p>A new leader is <em>announced</em> to its state machine once that has processed the first entry of the term.
+ * <p>A new leader is <em>announced</em> to its state machine once the state machine has processed the first entry of
+ * the term.
  */
 public final class LeaderState {
     private final RaftTimings timings;
@@ -28,7 +29,7 @@ public final class LeaderState {
     private long heartbeatAt = NEVER;
     private long quorumCheckAt = NEVER;
 
-    /** NATS {@code active}. */
+    /** The time of the last appended entry (NATS {@code active}). */
     private long lastAppendAt;
 
     private @Nullable EntryBatch cachedPeerState;
@@ -180,7 +181,10 @@ public final class LeaderState {
 
     // ---- catch-ups
 
-    /** Starts to catch up a peer, which must have no active catch-up, from {@code firstIndex} to {@code lastIndex}. */
+    /**
+     * Starts sending the entries from {@code firstIndex} to {@code lastIndex} to a peer, which must have no active
+     * catch-up.
+     */
     public CatchupSession startCatchup(long now, int peer, long inbox, long firstIndex, long lastIndex) {
         assert findCatchup(peer) == null : "peer " + peer + " is already catching up";
         CatchupSession session = spareCatchup == null ? new CatchupSession() : spareCatchup;

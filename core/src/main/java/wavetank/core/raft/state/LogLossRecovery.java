@@ -8,12 +8,11 @@ import wavetank.core.raft.RaftView;
  *
  * <p>Such a member may have forgotten its acknowledgements and its vote, so neither counts until all of the following
  * are true. A member that joins an existing group is treated the same way.
- *
  * <ul>
- *   <li>It has caught up with a leader.
+ *   <li>The member has caught up with a leader.
  *   <li>That leader has committed a later entry, which needed a quorum of other members.
- *   <li>It has applied that entry.
- *   <li>Every election in which it may have voted has timed out.
+ *   <li>The member has applied that entry.
+ *   <li>Every election in which the member may have voted has timed out.
  * </ul>
  */
 public final class LogLossRecovery {

@@ -5,10 +5,10 @@ package wavetank.core.raft.state;
  * overrun follower drops append entries until its backlog has shrunk, and an overrun leader steps down.
  */
 public final class OverrunGuard {
-    /** NATS {@code pauseQuorumThreshold}. */
+    /** The backlog, in entries, above which a node is overrun (NATS {@code pauseQuorumThreshold}). */
     private static final long PAUSE_THRESHOLD = 100_000;
 
-    /** NATS {@code paeWarnThreshold}. */
+    /** The backlog, in entries, at which an overrun follower accepts entries again (NATS {@code paeWarnThreshold}). */
     private static final long RESUME_THRESHOLD = 10_000;
 
     private boolean quorumPaused;
@@ -20,7 +20,8 @@ public final class OverrunGuard {
     }
 
     /**
-     * Returns whether a backlog of that many entries overruns the node. The limit is lower while the quorum is paused.
+     * Returns whether a backlog of that many entries overruns the node. The limit is lower while the node is dropping
+     * entries.
      */
     public boolean isOverrun(long backlog) {
         return backlog > (quorumPaused ? RESUME_THRESHOLD : PAUSE_THRESHOLD);

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * recently and, in the {@code textbook} profile, which peers the state machine wants in the group.
  */
 public final class PeerAdmission {
-    /** NATS {@code peerRemoveTimeout}. */
+    /** The time for which a removed peer is not added again automatically (NATS {@code peerRemoveTimeout}). */
     private static final long PEER_REMOVE_TIMEOUT = 5 * MINUTE;
 
     private static final long NOT_REMOVED = -1;

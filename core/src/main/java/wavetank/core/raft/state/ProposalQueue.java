@@ -13,7 +13,7 @@ public final class ProposalQueue {
     /** NATS {@code runAsLeader maxEntries}. */
     static final int MAX_BATCH_ENTRIES = 512;
 
-    /** A queue that grew beyond this size is released after a flush. */
+    /** The backing array is released after a flush of more than this many proposals. */
     private static final int MAX_RETAINED_CAPACITY = 1024;
 
     private static final Entry[] EMPTY = {};

@@ -122,7 +122,7 @@ public sealed interface FileCorruption {
         }
     }
 
-    /** Removes half of the last record. */
+    /** Removes half of the last record, or half of a file without records. */
     record TornTail() implements FileCorruption {
         @Override
         public void apply(RecordFile file, DoubleSupplier random, DamageListener listener) {
@@ -173,8 +173,8 @@ public sealed interface FileCorruption {
     }
 
     /**
-     * Sends the last writes to the positions of random other records. Both the written and the overwritten records
-     * become unreadable.
+     * Redirects the last writes to the positions of random records. Both the written and the overwritten records become
+     * unreadable.
      */
     record MisdirectedWrites(int writes) implements FileCorruption {
         @Override

@@ -18,7 +18,7 @@ record PeerFile(long peers, int clusterSize) {
     private static final int HEADER_BYTES = 2 * Integer.BYTES;
 
     /**
-     * Returns the peer set that is read back after the corruption (NATS {@code decodePeerState}). A peer whose id
+     * Returns the contents that are read back after the corruption (NATS {@code decodePeerState}). A peer whose id
      * changed is dropped. The sign bit of the cluster size is never flipped.
      */
     PeerFile corrupt(FileCorruption corruption, DoubleSupplier random) {

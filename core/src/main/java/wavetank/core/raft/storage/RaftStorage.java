@@ -371,7 +371,7 @@ public final class RaftStorage implements RaftLog.Owner {
     }
 
     /**
-     * Rewrites an unreadable peer file from the assignment before the member starts (NATS {@code createRaftGroup},
+     * Rewrites an unreadable peer file with the assigned peers before the member starts (NATS {@code createRaftGroup},
      * {@code setupMetaGroup}).
      */
     public void rewriteUnreadablePeers(long assignedPeers, int assignedSize) {
@@ -389,7 +389,7 @@ public final class RaftStorage implements RaftLog.Owner {
         switch (kind) {
             case LOG -> {
                 syncIfDue(now);
-                ensureCorruption(); // lets a textbook member detect the loss
+                ensureCorruption(); // a node with the textbook profile detects the loss only if corruption is tracked
                 syncTimer.loseNext(count);
             }
             case VOTE -> ensureCorruption().lostVoteSyncs += count;
@@ -406,7 +406,7 @@ public final class RaftStorage implements RaftLog.Owner {
                 && (latentCorruption == null || latentCorruption.isClean());
     }
 
-    /** Returns whether no fault has ever been injected and the storage is intact. */
+    /** Returns whether the storage is intact and tracks no latent corruption or write faults, not even past ones. */
     public boolean isFaultFree() {
         return latentCorruption == null && writeFaults == null && isIntact();
     }

@@ -107,7 +107,7 @@ public final class ClusterInfoFactory {
     private PeerInfo peerInfo(RaftView view, int peer, IntToLongFunction catchupLag) {
         long now = env.now();
         long lastContact = view.lastContact(peer);
-        long active = lastContact < 0 ? 0 : Math.max(1, now - lastContact); // 0 means never
+        long active = lastContact < 0 ? 0 : Math.max(1, now - lastContact); // 0 means that there has been no contact
         boolean known = nodes.get(peer) != null;
         boolean current = view.isPeerCurrent(peer, now) && active <= STALE_AFTER;
         long lag = known ? view.lag(peer) : 0;

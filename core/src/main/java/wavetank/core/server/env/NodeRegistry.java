@@ -15,7 +15,7 @@ public final class NodeRegistry {
     /** A server that has not reported for this long is marked offline (NATS {@code orphMax}). */
     static final long ORPHAN_AFTER = 150 * SECOND;
 
-    /** Interval of the check for such servers (NATS {@code chkOrph}). */
+    /** Interval of the check for servers that have stopped reporting (NATS {@code chkOrph}). */
     public static final long SWEEP_PERIOD = 90 * SECOND;
 
     private final ServerDirectory directory;

@@ -34,7 +34,7 @@ import wavetank.core.stream.store.StreamStore;
 public final class ServerDisk {
     /** The files of one stream: its messages and the states of its consumers. */
     public static final class StreamFiles implements NameIndex.Item {
-        /** See {@link ServerDisk#key}. */
+        /** The account and stream name, in the format of {@link ServerDisk#key}. */
         private final String name;
 
         private StreamStore store;
@@ -181,8 +181,8 @@ public final class ServerDisk {
         }
 
         /**
-         * Returns whether a stored consumer that is not in {@code known} matches the subject. A restarted server loads
-         * its consumers before it recovers their assignments.
+         * Returns whether a stored consumer that is not in {@code runningConsumers} matches the subject. A restarted
+         * server loads its consumers before it recovers their assignments.
          */
         public boolean hasInterest(String subject, Set<String> known) {
             return consumers.entrySet().stream()
@@ -191,8 +191,8 @@ public final class ServerDisk {
         }
 
         /**
-         * Returns whether a stored consumer that is not in {@code known} has yet to deliver the message or to get its
-         * acknowledgment.
+         * Returns whether a stored consumer that is not in {@code runningConsumers} has yet to deliver the message or
+         * to get its acknowledgment.
          */
         public boolean needs(String subject, long seq, Set<String> known) {
             return consumers.entrySet().stream()
@@ -352,7 +352,8 @@ public final class ServerDisk {
     }
 
     /**
-     * Applies a power failure. Call it after {@link #onProcessExit}. Consumer states are synced only if every write is.
+     * Applies a power failure. Call it after {@link #onProcessExit}. Consumer states are lost unless every write is
+     * synced or the policy keeps unsynced writes.
      *
      * @param syncAlways whether every write is synced
      * @param random random bits by store number
@@ -430,7 +431,7 @@ public final class ServerDisk {
         return sum;
     }
 
-    /** Totals over all accounts. */
+    /** Totals of the stored data over all accounts. */
     public record DiskSummary(int streams, int consumers, long messages, long bytes) {
         public static final DiskSummary EMPTY = new DiskSummary(0, 0, 0, 0);
     }

@@ -29,7 +29,7 @@ public record ServerServices(
         return spec.index();
     }
 
-    /** Returns an account's limits. An unknown account has none. */
+    /** Returns an account's limits. An unknown account is unlimited. */
     public AccountLimits limits(String account) {
         AccountConfig config = accounts.get(account);
         return config == null ? AccountLimits.UNLIMITED : config.limits();

@@ -91,7 +91,7 @@ public interface ServerSockets {
      */
     record Subscription(String subject, String queue, String sid, long msgs, long max) {}
 
-    /** A closed client connection, with its stop time and the reason as NATS words it ({@code ClosedState}). */
+    /** A closed client connection, with its close time and the NATS text for the reason ({@code ClosedState}). */
     record ClosedClient(Client client, long stop, String reason) {}
 
     /** A connection to another server. */

@@ -81,8 +81,9 @@ public final class ApiContext {
     }
 
     /**
-     * Sends an error response after {@link #DELAYED_RESPONSE_WAIT}, unless the Raft node {@code unlessStopped} has been
-     * closed by then.
+     * Sends an error response after {@link #DELAYED_RESPONSE_WAIT}.
+     *
+     * @param member a Raft member whose closing cancels the response, or null
      */
     void failLater(ApiCall call, String type, ApiError error, @Nullable Page page, @Nullable RaftMember unlessStopped) {
         env.scheduler().schedule(DELAYED_RESPONSE_WAIT, () -> {

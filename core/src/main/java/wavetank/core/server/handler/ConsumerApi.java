@@ -86,8 +86,8 @@ final class ConsumerApi {
     }
 
     /**
-     * Returns {@code next} with the start position of {@code old}. A new mirror leader may request another position,
-     * but on real servers the consumer keeps its original one.
+     * Returns {@code requested} with the start position of {@code existing}. A new mirror leader may request another
+     * position, but on real servers the consumer keeps its original one.
      */
     private static ConsumerConfig withStartPositionOf(ConsumerConfig old, ConsumerConfig next) {
         return next.toBuilder()
@@ -327,7 +327,7 @@ final class ConsumerApi {
         }
     }
 
-    /** Handles a pull request. Only the consumer leader subscribes to these. */
+    /** Handles a pull request. Only the consumer leader subscribes to pull requests. */
     void next(ApiCall call, String stream, String consumer) {
         HostedConsumer hosted = api.replicas.consumer(call.client().account(), stream, consumer);
         if (hosted == null || !hosted.node().isLeader()) {

@@ -323,7 +323,10 @@ final class StreamApi {
         stepDown(call, type, member);
     }
 
-    /** Steps down the leader of a replicated stream or consumer. The request body is parsed only in this case. */
+    /**
+     * Steps down the leader of a replicated stream or consumer. The request body is validated here, so it is ignored
+     * for unreplicated assets.
+     */
     void stepDown(ApiCall call, String type, RaftMember member) {
         ApiError malformed = api.malformedError(call);
         if (malformed != null) {

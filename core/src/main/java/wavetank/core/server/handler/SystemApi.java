@@ -76,7 +76,7 @@ final class SystemApi {
         return false;
     }
 
-    /** Handles the other {@code $SYS.REQ.SERVER} endpoints. */
+    /** Handles the {@code $SYS.REQ.SERVER} endpoints other than JSZ and STATSZ. */
     void monitor(ApiCall call) {
         if (!rejectIfMalformed(call)
                 && call.request() instanceof ApiRequest.Monitor request
@@ -246,8 +246,8 @@ final class SystemApi {
     }
 
     /**
-     * Rejects any other {@code $JS.API} request from the system account. The server that the client is connected to
-     * responds.
+     * Rejects a {@code $JS.API} request that the system account may not make. The server that the client is connected
+     * to responds.
      */
     void rejectForSystemAccount(ApiCall call) {
         if (call.entryServer() == api.spec.index()) {

@@ -390,7 +390,10 @@ public final class MetaController implements StateMachine {
         }
     }
 
-    /** Leaves the meta group, and stops all replicas once a leadership transfer, if any, has had time to finish. */
+    /**
+     * Disables JetStream. Once a leadership transfer, if any, has had time to finish, stops all replicas and closes the
+     * meta node with {@code closeAction}.
+     */
     private void disableJetStream(Consumer<RaftMember> closeAction) {
         RaftMember member = meta.member();
         boolean wasLeader = meta.isLeader();

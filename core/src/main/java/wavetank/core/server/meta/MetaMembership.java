@@ -117,7 +117,8 @@ public final class MetaMembership {
     }
 
     /**
-     * Adds a new server to under-replicated streams that were requested from its cluster (NATS {@code processAddPeer}).
+     * Adds a new server to the under-replicated streams whose creating client was connected to that server's cluster
+     * (NATS {@code processAddPeer}).
      */
     void onPeerAdded(int peer) {
         NodeInfo node = server.nodes().get(peer);

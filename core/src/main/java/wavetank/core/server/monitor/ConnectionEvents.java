@@ -18,7 +18,7 @@ import wavetank.core.server.env.ServerServices;
  * publishes none.
  */
 public final class ConnectionEvents {
-    /** NATS {@code eventsHBInterval}. */
+    /** Interval between the repeated connection count events of an account (NATS {@code eventsHBInterval}). */
     private static final long PERIOD = 30 * SECOND;
 
     private final ServerServices server;

@@ -19,7 +19,7 @@ final class ConnzHandler {
     private static final int CLOSED = 1;
     private static final int ALL = 2;
 
-    /** Stop time that marks a connection as open. */
+    /** Close time that marks a connection as open, so that open and closed connections can be sorted in one list. */
     private static final long STILL_OPEN = -1;
 
     private static final String LOCAL = "127.0.0.1";

@@ -58,7 +58,7 @@ public final class ServerReporter {
 
     static final int CORES = 2;
 
-    /** The NATS default. */
+    /** Number of pooled connections per route, the NATS default. */
     static final int ROUTE_POOL_SIZE = 3;
 
     /** The route pool plus the system account's dedicated connection. */
@@ -75,7 +75,7 @@ public final class ServerReporter {
 
     // ---- identity and configuration
 
-    /** Returns the sender block for a system message, and advances its sequence number. */
+    /** Returns the {@code server} field for a system message, and advances the sequence number in it. */
     public ServerInfo serverInfo() {
         ServerSpec spec = status.spec();
         return new ServerInfo(

@@ -61,7 +61,8 @@ final class SubscriptionCounter {
     }
 
     /**
-     * Returns the system account's count, including the subscriptions advertised by the other servers of the cluster.
+     * Returns the number of system account subscriptions, including those advertised by the other servers of the
+     * cluster.
      */
     int forSystemAccount() {
         if (!status.spec().isClustered()) {
@@ -89,7 +90,7 @@ final class SubscriptionCounter {
         return node != null && node.cluster().equals(status.spec().cluster());
     }
 
-    /** Returns the system account subscriptions of one server, excluding those that it has as a leader. */
+    /** Returns the number of system account subscriptions of one server, excluding those that it has as a leader. */
     int forServer(int peer) {
         MetaState state = status.assignments();
         int sum = PER_SERVER + PER_RAFT_NODE;
@@ -115,7 +116,9 @@ final class SubscriptionCounter {
         return sum;
     }
 
-    /** Returns the subscriptions of a group's leader. An unreplicated asset has only one, for info requests. */
+    /**
+     * Returns the number of subscriptions of a group's leader. An unreplicated asset has only one, for info requests.
+     */
     private int forLeader(GroupAssignment group) {
         if (!group.cluster().equals(status.spec().cluster())) {
             return 0;
@@ -123,7 +126,10 @@ final class SubscriptionCounter {
         return group.isReplicated() ? PER_GROUP_LEADER : 1;
     }
 
-    /** Returns an account's count: its imports, and the subscriptions of its streams and consumers in this cluster. */
+    /**
+     * Returns the number of an account's internal subscriptions: its imports, and those of its streams and consumers in
+     * this cluster.
+     */
     int count(String account) {
         MetaState state = status.assignments();
         int sum = PER_ACCOUNT;
@@ -143,8 +149,8 @@ final class SubscriptionCounter {
     }
 
     /**
-     * Returns a consumer's count: pull and reset requests, plus two subject formats each for acknowledgments and flow
-     * control.
+     * Returns the number of a consumer's subscriptions: pull and reset requests, plus two subject formats each for
+     * acknowledgments and flow control.
      */
     private static int count(ConsumerConfig consumer) {
         return 2 + (consumer.ackPolicy() == AckPolicy.NONE ? 0 : 2) + (consumer.flowControl() ? 2 : 0);

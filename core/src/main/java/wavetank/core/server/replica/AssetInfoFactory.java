@@ -144,7 +144,7 @@ public final class AssetInfoFactory {
         return hosted.node.info(cluster(hosted), includeServerMetadata ? withServerMetadata(config) : config);
     }
 
-    /** Returns the info as it was when the leader started, before any delivery. */
+    /** Returns a new consumer's info as it was when its leader started, before any delivery. */
     ConsumerInfo newConsumer(HostedConsumer hosted) {
         return hosted.node.initialInfo(cluster(hosted), withServerMetadata(hosted.assignment.config()));
     }

@@ -171,7 +171,7 @@ public final class ConsumerManager implements ConsumerListener {
     }
 
     /**
-     * Returns whether an update is announced like a creation, which is the case for an unreplicated consumer in a
+     * Returns whether an update publishes a create advisory again, which is the case for an unreplicated consumer in a
      * cluster (NATS {@code clearResponded}).
      */
     private boolean isAnnouncedAgain(GroupAssignment before, GroupAssignment after) {

@@ -13,6 +13,7 @@ public final class HostedConsumer {
     /** Outbox to the downstream stream if this is a sourcing consumer, otherwise null. */
     final @Nullable SourceOutbox sourceOutbox;
 
+    /** Whether the create or update request has been responded to, by this server or another. */
     boolean responded;
     boolean sendStateWhenLeader;
     boolean migrationScheduled;

@@ -50,6 +50,7 @@ public final class HostedStream implements NameIndex.Item {
     /** The subjects that this replica is subscribed to. Empty unless it is the leader. */
     List<String> subscribedSubjects = List.of();
 
+    /** Whether a {@link MigrationDriver} tick is scheduled. */
     boolean migrationScheduled;
     boolean interestCheckScheduled;
 

@@ -156,7 +156,10 @@ final class MigrationDriver {
         }
     }
 
-    /** Returns the first current target peer, or {@link RaftView#NO_PEER} until a majority of them is current. */
+    /**
+     * Returns the first target peer that is up to date, or {@link RaftView#NO_PEER} until a majority of the target
+     * peers is up to date.
+     */
     private int findSuccessor(RaftView view, List<Integer> target, IntPredicate isCaughtUp) {
         int first = RaftView.NO_PEER;
         int current = 0;

@@ -57,7 +57,7 @@ final class RaftNodeManager {
         }
     }
 
-    /** Closes a leader's node without a leadership transfer if the transfer loses the race. */
+    /** Closes a leader's node without a leadership transfer if the transfer loses the given race against shutdown. */
     void stopIfRaceLost(ShutdownRace race, @Nullable RaftMember member) {
         if (member != null && member.view().isLeader() && !race.transferSucceeds(server.env(), member)) {
             member.stop();

@@ -89,9 +89,9 @@ final class RetentionEnforcer {
     }
 
     /**
-     * Deletes the messages that lost their last interest because a consumer was deleted or changed its filter (NATS
-     * {@code cleanupNoInterestMessages}). When the last consumer is deleted, every replica purges the stream; if the
-     * stream never held a message, this sets its first sequence to 1.
+     * Deletes the messages that no consumer needs after a consumer was deleted or changed its filter (NATS
+     * {@code cleanupNoInterestMessages}). If the last consumer is deleted from a stream that never held a message,
+     * every replica sets the first sequence to 1.
      */
     void onInterestLost(HostedStream stream) {
         if (stream.node.config().retention() != Retention.INTEREST) {
@@ -151,7 +151,7 @@ final class RetentionEnforcer {
         }
     }
 
-    /** Schedules one check after a replica has replayed its log. */
+    /** Schedules one retention check after a replica has replayed its log. */
     void onRecovered(HostedStream stream) {
         if (!hasLimitsRetention(stream)) {
             int group = stream.assignment.group().name().hashCode();

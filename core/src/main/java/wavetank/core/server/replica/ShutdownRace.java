@@ -16,7 +16,7 @@ enum ShutdownRace {
      */
     STREAM_ON_DISABLE(65),
 
-    /** A consumer leader in the same situation. The transfer succeeded in 6 of 20 trials. */
+    /** A consumer leader when JetStream is disabled on a running server. The transfer succeeded in 6 of 20 trials. */
     CONSUMER_ON_DISABLE(30),
 
     /**

@@ -89,7 +89,10 @@ final class StorageLimiter {
         }
     }
 
-    /** Returns whether more may be stored. If not, logs an error and makes {@code node} step down. */
+    /**
+     * Returns whether more may be stored. If not, makes {@code node} step down and, at most once per
+     * {@link #ALERT_INTERVAL}, logs an error and gives up meta leadership.
+     */
     boolean checkCapacity(Storage storage, @Nullable RaftMember node) {
         if (!quota(storage).isExceeded()) {
             return true;

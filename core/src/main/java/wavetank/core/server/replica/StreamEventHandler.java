@@ -218,7 +218,8 @@ final class StreamEventHandler implements StreamListener {
     }
 
     /**
-     * Sends the stream's info to the client that requested it, and publishes the advisory if it was {@code created}.
+     * Sends the stream's info to the client that requested it, and publishes the create advisory if {@code created} is
+     * true.
      */
     void respondWithInfo(HostedStream hosted, String type, boolean created) {
         Inbox reply = hosted.assignment.reply();

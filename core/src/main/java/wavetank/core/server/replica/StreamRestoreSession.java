@@ -41,7 +41,7 @@ final class StreamRestoreSession implements StateMachine {
     private static final String TYPE = "stream_create_response";
     private static final String CHUNK_SUBJECT_PREFIX = "$JS.SNAPSHOT.RESTORE.";
 
-    /** NATS {@code activityInterval}. */
+    /** The time without a chunk after which the restore is abandoned (NATS {@code activityInterval}). */
     private static final long CHUNK_TIMEOUT = 5 * SECOND;
 
     /**

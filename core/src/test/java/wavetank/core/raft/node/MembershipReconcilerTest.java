@@ -82,7 +82,7 @@ class MembershipReconcilerTest {
         assertThat(fixture.electionTimeout().node().role()).isEqualTo(Role.FOLLOWER);
     }
 
-    /** Otherwise a quorum of new members could elect a leader with an empty log. */
+    /** If these votes counted normally, a quorum of new members could elect a leader with an empty log. */
     @Test
     void joiningPeerFlagsVotesAsEmptyUntilCaughtUp() {
         NodeFixture fixture =

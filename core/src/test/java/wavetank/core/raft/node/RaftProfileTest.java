@@ -196,7 +196,10 @@ class RaftProfileTest {
         assertThat(remove(fixture, 0)).isEqualTo(MembershipResult.PROPOSED);
     }
 
-    /** Two new members whose votes do not count yet would prevent the others from electing a leader. */
+    /**
+     * If they were added at once, two new members whose votes do not count yet could prevent the others from electing a
+     * leader.
+     */
     @ParameterizedTest
     @CsvSource({"2.14.5, true", "textbook, false"})
     void textbookLeaderAddsPeerOnlyAfterCatchup(String version, boolean immediately) {

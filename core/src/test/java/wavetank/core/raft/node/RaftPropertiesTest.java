@@ -46,7 +46,13 @@ class RaftPropertiesTest {
         REMOVE
     }
 
-    /** One step of a plan: an action, its two arguments, and how long the group runs afterwards. */
+    /**
+     * One step of a plan.
+     *
+     * @param a selects the server that the action applies to
+     * @param b a second server, a peer set, a count or a loss rate, depending on the action
+     * @param millis how long the group runs afterwards
+     */
     record Step(Kind kind, int a, int b, int millis) {}
 
     @Property(tries = 120, shrinking = ShrinkingMode.BOUNDED)

@@ -65,8 +65,8 @@ class RaftStorageTest {
     }
 
     /**
-     * Two concurrent changes, a known defect of 2.14.5, can remove all peers. The empty set is persisted like any
-     * other.
+     * Concurrent membership changes, a known defect of 2.14.5, can remove all peers. The empty set is persisted like
+     * any other.
      */
     @Test
     void emptyPeerSetDiffersFromMissingPeerFile() {
@@ -223,7 +223,7 @@ class RaftStorageTest {
         append(12 * SECOND, 2);
         storage.log().compactTo(9);
         storage.powerOff(13 * SECOND, UnsyncedWritePolicy.LOSE, 0);
-        storage.log().compactTo(9); // as recovery would
+        storage.log().compactTo(9); // recovery also compacts the log to the snapshot index
         assertThat(entries()).isEmpty();
     }
 
