@@ -110,7 +110,7 @@ public final class JetStreamServer {
         this.nodes = new NodeRegistry(directory);
         this.statsz = new StatszScheduler(env, this::sendStatsz);
         ApiResponder responder = new ApiResponder(env.outbox(), spec.release().apiLevel, this::onResponseCounted);
-        ServerServices server = new ServerServices(
+        ServerServices services = new ServerServices(
                 spec, env, runtime, disk, directory, nodes, accounts, advisories, responder, transferSubjects);
         ReassignmentPolicy policy = runtime.profile().changesPeersOnlyThroughLog()
                 ? new TextbookReassignmentPolicy()
@@ -119,25 +119,34 @@ public final class JetStreamServer {
         // State shared by the other components.
         this.meta = new MetaGroup(env, nodes, policy);
         this.replicas = new ReplicaRegistry(runtime, this::onReservationChanged);
-        this.usage = new AccountUsageTracker(server, replicas, meta);
+        this.usage = new AccountUsageTracker(services, replicas, meta);
         this.clusterView = new LeaderClusterView(spec, env, nodes, meta, replicas, this::isDraining);
-        ClusterInfoFactory clusterInfos = new ClusterInfoFactory(spec, env, nodes, directory);
-        AssetInfoFactory infos = new AssetInfoFactory(spec.release(), env, meta.state(), clusterInfos);
+        ClusterInfoFactory clusterInfoFactory = new ClusterInfoFactory(spec, env, nodes, directory);
+        AssetInfoFactory assetInfoFactory = new AssetInfoFactory(spec.release(), env, meta.state(), clusterInfoFactory);
 
         // The components that change that state.
-        this.failures = new AssignmentFailureHandler(server, meta);
-        this.membership = new MetaMembership(server, meta, policy, clusterView);
+        this.failures = new AssignmentFailureHandler(services, meta);
+        this.membership = new MetaMembership(services, meta, policy, clusterView);
         this.streamManager = new StreamManager(
-                server, replicas, meta, policy, clusterView, infos, usage, failures, this::onRaftNodeClosed);
-        this.controller =
-                new MetaController(server, meta, policy, membership, failures, replicas, streamManager, clusterInfos);
+                services,
+                replicas,
+                meta,
+                policy,
+                clusterView,
+                assetInfoFactory,
+                usage,
+                failures,
+                this::onRaftNodeClosed);
+        this.controller = new MetaController(
+                services, meta, policy, membership, failures, replicas, streamManager, clusterInfoFactory);
 
         // Monitoring and request handling.
-        this.status = new ServerStatus(server, replicas, meta, controller.snapshots(), infos, () -> stopping);
+        this.status =
+                new ServerStatus(services, replicas, meta, controller.snapshots(), assetInfoFactory, () -> stopping);
         this.reporter = new ServerReporter(status, usage);
         this.monitor = new MonitorService(status, reporter);
-        this.connections = new ConnectionEvents(server, status, reporter);
-        ApiContext api = new ApiContext(server, replicas, meta, clusterView, infos);
+        this.connections = new ConnectionEvents(services, status, reporter);
+        ApiContext api = new ApiContext(services, replicas, meta, clusterView, assetInfoFactory);
         this.gatherer = new InfoGatherer(api);
         this.dispatcher = new ApiDispatcher(
                 api, policy, membership, streamManager.directGets(), gatherer, reporter, monitor, connections);
@@ -224,7 +233,7 @@ public final class JetStreamServer {
     private void publishLeavingAdvisory(boolean lameDuck) {
         if (runtime.hasInterest(AccountConfig.SYSTEM_ACCOUNT, Advisory.ServerShutdown.subject(spec.id(), lameDuck))) {
             advisories.publish(
-                    AccountConfig.SYSTEM_ACCOUNT, new Advisory.ServerShutdown(reporter.serverInfo(), lameDuck));
+                    AccountConfig.SYSTEM_ACCOUNT, new Advisory.ServerShutdown(reporter.nextServerInfo(), lameDuck));
         }
     }
 
@@ -332,12 +341,12 @@ public final class JetStreamServer {
     }
 
     /**
-     * Passes a message to the local stream leader, if any, that captures {@code target}.
+     * Passes a message to the local stream leader, if any, that captures {@code routingSubject}.
      *
-     * @param target the routing subject, which differs from the message's own subject for a consumer delivery
+     * @param routingSubject the routing subject, which differs from the message's own subject for a consumer delivery
      */
-    public void onPublish(String account, String target, PublishRequest publish) {
-        HostedStream hosted = replicas.findLeader(account, target);
+    public void onPublish(String account, String routingSubject, PublishRequest publish) {
+        HostedStream hosted = replicas.findLeader(account, routingSubject);
         if (hosted != null) {
             hosted.node().onPublish(publish);
         }
@@ -372,14 +381,14 @@ public final class JetStreamServer {
     }
 
     private void sendStatsz() {
-        boolean enabled = meta.memberOrNull() != null;
+        boolean jetStreamEnabled = meta.memberOrNull() != null;
         SystemMessage.Statsz report = new SystemMessage.Statsz(
                 spec.name(),
                 spec.id(),
                 spec.cluster(),
                 spec.tags(),
-                enabled ? reporter.config(false) : null,
-                enabled ? reporter.usage() : null);
+                jetStreamEnabled ? reporter.config(false) : null,
+                jetStreamEnabled ? reporter.usage() : null);
         nodes.updateSelf(spec, reporter.config(false), reporter.usage(), env.now());
         runtime.broadcast(report);
         String subject = "$SYS.SERVER." + spec.id() + ".STATSZ";
@@ -387,7 +396,7 @@ public final class JetStreamServer {
             runtime.publish(
                     AccountConfig.SYSTEM_ACCOUNT,
                     subject,
-                    new ApiResponse.Statsz(reporter.serverInfo(), reporter.stats()));
+                    new ApiResponse.Statsz(reporter.nextServerInfo(), reporter.stats()));
         }
     }
 
@@ -412,13 +421,13 @@ public final class JetStreamServer {
 
     /** Returns the {@code server} field for a system message, and advances the sequence number in it. */
     public ServerInfo nextServerInfo() {
-        return reporter.serverInfo();
+        return reporter.nextServerInfo();
     }
 
     /**
      * Returns the indexes of the servers to which this server has outbound gateway connections, one per remote cluster.
      */
-    public List<Integer> gateways() {
+    public List<Integer> outboundGatewayPeers() {
         return new GatewaySelector(status)
                 .outbound().stream().map(ServerSockets.Peer::index).toList();
     }

@@ -135,10 +135,10 @@ public final class ServerInspector {
 
     /** Returns all local stream replicas. */
     public List<StreamNode> streams() {
-        List<StreamNode> all = new ArrayList<>();
+        List<StreamNode> streamNodes = new ArrayList<>();
         for (HostedStream hosted : replicas.streams()) {
-            all.add(hosted.node());
+            streamNodes.add(hosted.node());
         }
-        return all;
+        return streamNodes;
     }
 }

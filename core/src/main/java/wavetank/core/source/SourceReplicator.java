@@ -238,10 +238,10 @@ public final class SourceReplicator {
             builder.optStartSeq(lastOriginSeq > 0 ? lastOriginSeq + 1 : source.startSeq());
             return;
         }
-        Instant since = startTime();
-        if (!since.equals(ApiTime.ZERO)) {
+        Instant startTime = startTime();
+        if (!startTime.equals(ApiTime.ZERO)) {
             builder.deliverPolicy(DeliverPolicy.BY_START_TIME);
-            builder.optStartTime(since);
+            builder.optStartTime(startTime);
         }
     }
 
@@ -251,15 +251,15 @@ public final class SourceReplicator {
      * than the time of its own last message. The same lower bound applies to a source with a configured start time.
      */
     private Instant startTime() {
-        Instant configured = source.startTime();
-        long last = stream.store().lastTimeMicros();
+        Instant configuredStartTime = source.startTime();
+        long lastTimeMicros = stream.store().lastTimeMicros();
         boolean startsAtBeginning =
-                configured.equals(ApiTime.ZERO) && stream.store().firstSeq() <= 1;
-        if (isMirror || startsAtBeginning || last == StreamStore.NO_TIME) {
-            return configured;
+                configuredStartTime.equals(ApiTime.ZERO) && stream.store().firstSeq() <= 1;
+        if (isMirror || startsAtBeginning || lastTimeMicros == StreamStore.NO_TIME) {
+            return configuredStartTime;
         }
-        Instant since = env.clock().instant(last);
-        return configured.isBefore(since) ? since : configured;
+        Instant lastMessageTime = env.clock().instant(lastTimeMicros);
+        return configuredStartTime.isBefore(lastMessageTime) ? lastMessageTime : configuredStartTime;
     }
 
     private String consumerNamePrefix() {
@@ -327,8 +327,8 @@ public final class SourceReplicator {
             onMessage(delivery);
             return;
         }
-        String stalled = delivery.headers().get("Nats-Consumer-Stalled");
-        flowControlReply = delivery.reply().isEmpty() ? stalled : delivery.reply();
+        String stalledReplySubject = delivery.headers().get("Nats-Consumer-Stalled");
+        flowControlReply = delivery.reply().isEmpty() ? stalledReplySubject : delivery.reply();
         ackPending = consumerSeq > 0 && isDurable();
         if (ackPending
                 && !delivery.headers().get(LAST_CONSUMER_HEADER).isEmpty()
@@ -355,8 +355,8 @@ public final class SourceReplicator {
 
     private void onMessage(Delivery delivery) {
         if (delivery.consumerSeq() != consumerSeq + 1) {
-            boolean isStale = consumerSeq == 0 && isDurable();
-            if (!isStale) {
+            boolean isFromEarlierSubscription = consumerSeq == 0 && isDurable();
+            if (!isFromEarlierSubscription) {
                 requestConsumer();
             }
             return;
@@ -382,15 +382,15 @@ public final class SourceReplicator {
     private boolean storeMirrored(Delivery delivery, String time) {
         return stream.appendMirrored(new StoredMessage(
                 delivery.streamSeq(),
-                map(delivery.subject()),
+                transformSubject(delivery.subject()),
                 new Headers(retainedHeaders(delivery)),
                 delivery.payload(),
                 env.clock().micros(Instant.ofEpochSecond(0, Long.parseLong(time)))));
     }
 
     private boolean storeSourced(Delivery delivery) {
-        return stream.appendSourced(
-                new PublishRequest(map(delivery.subject()), sourcedHeaders(delivery), delivery.payload(), Inbox.NONE));
+        return stream.appendSourced(new PublishRequest(
+                transformSubject(delivery.subject()), sourcedHeaders(delivery), delivery.payload(), Inbox.NONE));
     }
 
     /** Returns the headers without the expectation and batch headers, which applied only to the origin. */
@@ -401,7 +401,7 @@ public final class SourceReplicator {
                 .collect(Collectors.toCollection(ArrayList::new));
     }
 
-    private String map(String subject) {
+    private String transformSubject(String subject) {
         for (int i = 0; i < mappings.size(); i++) {
             if (Subjects.matches(source.subjectTransforms().get(i).src(), subject)) {
                 return mappings.get(i).map(subject);
@@ -431,13 +431,13 @@ public final class SourceReplicator {
         if (source.subjectTransforms().isEmpty()) {
             return (source.filterSubject().isEmpty() ? ">" : source.filterSubject()) + " >";
         }
-        List<String> from = new ArrayList<>();
-        List<String> to = new ArrayList<>();
+        List<String> sourceSubjects = new ArrayList<>();
+        List<String> destinationSubjects = new ArrayList<>();
         for (SubjectTransform transform : source.subjectTransforms()) {
-            from.add(transform.src().isEmpty() ? ">" : transform.src());
-            to.add(transform.dest().isEmpty() ? ">" : transform.dest());
+            sourceSubjects.add(transform.src().isEmpty() ? ">" : transform.src());
+            destinationSubjects.add(transform.dest().isEmpty() ? ">" : transform.dest());
         }
-        return String.join(FILTER_SEPARATOR, from) + " " + String.join(FILTER_SEPARATOR, to);
+        return String.join(FILTER_SEPARATOR, sourceSubjects) + " " + String.join(FILTER_SEPARATOR, destinationSubjects);
     }
 
     /**

@@ -20,11 +20,11 @@ import wavetank.core.stream.store.StoredMessage;
  * proposes them as one operation (NATS {@code processJetStreamAtomicBatchMsg}).
  */
 final class AtomicBatchHandler {
-    private static final String ID = "Nats-Batch-Id";
-    private static final String SEQUENCE = "Nats-Batch-Sequence";
-    private static final String COMMIT = "Nats-Batch-Commit";
+    private static final String BATCH_ID_HEADER = "Nats-Batch-Id";
+    private static final String BATCH_SEQUENCE_HEADER = "Nats-Batch-Sequence";
+    private static final String BATCH_COMMIT_HEADER = "Nats-Batch-Commit";
 
-    /** The {@link #COMMIT} value of a message that ends the batch without being stored itself. */
+    /** The {@link #BATCH_COMMIT_HEADER} value of a message that ends the batch without being stored itself. */
     private static final String END_OF_BATCH = "eob";
 
     private static final int MAX_MESSAGES = 1_000;
@@ -63,12 +63,12 @@ final class AtomicBatchHandler {
     }
 
     static boolean isBatchMessage(PublishRequest publish) {
-        return !publish.headers().get(ID).isEmpty();
+        return !publish.headers().get(BATCH_ID_HEADER).isEmpty();
     }
 
     /** Returns the id of the batch that a message with these headers commits, or an empty string. */
     static String committedBatchId(Headers headers) {
-        return headers.get(COMMIT).isEmpty() ? "" : headers.get(ID);
+        return headers.get(BATCH_COMMIT_HEADER).isEmpty() ? "" : headers.get(BATCH_ID_HEADER);
     }
 
     /** Discards all staged batches after a leader change. */
@@ -88,7 +88,7 @@ final class AtomicBatchHandler {
             reject(config, reply, error);
             return;
         }
-        String id = publish.headers().get(ID);
+        String id = publish.headers().get(BATCH_ID_HEADER);
         Batch batch = staged.computeIfAbsent(id, this::startBatch);
         error = checkContinuation(publish.headers(), batch);
         if (error != null) {
@@ -98,7 +98,7 @@ final class AtomicBatchHandler {
         }
         batch.messages.add(publish);
         batch.lastMessageAt = env.now();
-        String commit = publish.headers().get(COMMIT);
+        String commit = publish.headers().get(BATCH_COMMIT_HEADER);
         if (commit.isEmpty()) {
             env.outbox().reply(reply, new ApiResponse.Success(""));
             return;
@@ -148,7 +148,7 @@ final class AtomicBatchHandler {
     /** Returns the error that rejects a message without affecting its batch, or null. */
     private @Nullable ApiError checkMessage(StreamConfig config, PublishRequest publish) {
         ApiError sizeError = PublishValidator.checkSealedAndSize(config, publish);
-        String id = publish.headers().get(ID);
+        String id = publish.headers().get(BATCH_ID_HEADER);
         if (sizeError != null) {
             return sizeError;
         }
@@ -173,7 +173,7 @@ final class AtomicBatchHandler {
 
     /** Returns the error with which a message aborts its batch, or null. */
     private static @Nullable ApiError checkContinuation(Headers headers, Batch batch) {
-        String commit = headers.get(COMMIT);
+        String commit = headers.get(BATCH_COMMIT_HEADER);
         int sequence = sequence(headers);
         if (!commit.isEmpty() && !commit.equals("1") && !commit.equals(END_OF_BATCH)) {
             return ApiErrors.ATOMIC_PUBLISH_INVALID_COMMIT;
@@ -186,7 +186,7 @@ final class AtomicBatchHandler {
 
     /** Returns whether the batch exceeds the size limit. An end-of-batch marker does not count. */
     private static boolean isTooLarge(Headers headers) {
-        return sequence(headers) - (headers.get(COMMIT).equals(END_OF_BATCH) ? 1 : 0) > MAX_MESSAGES;
+        return sequence(headers) - (headers.get(BATCH_COMMIT_HEADER).equals(END_OF_BATCH) ? 1 : 0) > MAX_MESSAGES;
     }
 
     /** Drops the end-of-batch marker and turns the preceding message into the commit message. */
@@ -200,7 +200,8 @@ final class AtomicBatchHandler {
     }
 
     private static PublishRequest withCommitHeader(PublishRequest last) {
-        return new PublishRequest(last.subject(), last.headers().with(COMMIT, "1"), last.payload(), last.reply());
+        return new PublishRequest(
+                last.subject(), last.headers().with(BATCH_COMMIT_HEADER, "1"), last.payload(), last.reply());
     }
 
     private StreamOp.Batch toOperation(
@@ -219,6 +220,6 @@ final class AtomicBatchHandler {
 
     /** Returns the message's sequence within its batch, or −1 if the header is missing or invalid. */
     static int sequence(Headers headers) {
-        return (int) DigitParser.parse(headers.get(SEQUENCE), DigitParser.MAX_INT_DIGITS, -1);
+        return (int) DigitParser.parse(headers.get(BATCH_SEQUENCE_HEADER), DigitParser.MAX_INT_DIGITS, -1);
     }
 }

@@ -92,29 +92,30 @@ final class CounterHandler {
      * The message must have passed validation.
      */
     PublishRequest applyIncrement(StreamConfig config, PublishRequest publish) {
-        Total before = config.allowMsgCounter() ? currentTotal(publish.subject()) : null;
-        if (before == null) {
+        Total oldTotal = config.allowMsgCounter() ? currentTotal(publish.subject()) : null;
+        if (oldTotal == null) {
             return publish;
         }
         BigInteger originTotal = isSourced(publish) ? parseValue(publish.payload()) : null;
         Headers headers = publish.headers();
-        CounterSources sources = before.sources();
+        CounterSources sources = oldTotal.sources();
         BigInteger increment;
         if (originTotal == null) {
             increment = new BigInteger(headers.get(INCREMENT));
         } else {
-            String[] origin = headers.get(PublishRequest.STREAM_SOURCE_HEADER).split(" ");
-            String subject = origin[origin.length - 1];
-            increment = originTotal.subtract(sources.sum(origin[0], subject));
-            sources = sources.with(origin[0], subject, originTotal);
+            String[] sourceHeaderFields =
+                    headers.get(PublishRequest.STREAM_SOURCE_HEADER).split(" ");
+            String subject = sourceHeaderFields[sourceHeaderFields.length - 1];
+            increment = originTotal.subtract(sources.sum(sourceHeaderFields[0], subject));
+            sources = sources.with(sourceHeaderFields[0], subject, originTotal);
             headers = headers.withReplaced(INCREMENT, increment.toString());
         }
         if (!sources.sums().isEmpty()) {
             headers = headers.withReplaced(SOURCES, sources.toString());
         }
-        Total after = new Total(before.value().add(increment), sources, before.inflight() + 1);
-        inflight.put(publish.subject(), after);
-        Payload payload = Payload.of("{\"val\":\"" + after.value() + "\"}");
+        Total newTotal = new Total(oldTotal.value().add(increment), sources, oldTotal.inflight() + 1);
+        inflight.put(publish.subject(), newTotal);
+        Payload payload = Payload.of("{\"val\":\"" + newTotal.value() + "\"}");
         return publish.withContent(headers, payload);
     }
 
@@ -149,13 +150,13 @@ final class CounterHandler {
 
     /** Returns the subject's latest total, or null if its last message is not a valid counter message. */
     private @Nullable Total currentTotal(String subject) {
-        Total newest = inflight.get(subject);
-        StoredMessage last = newest == null ? store.get(store.lastSeqOf(subject)) : null;
-        if (last == null) {
-            return newest == null ? Total.ZERO : newest;
+        Total inflightTotal = inflight.get(subject);
+        StoredMessage lastMessage = inflightTotal == null ? store.get(store.lastSeqOf(subject)) : null;
+        if (lastMessage == null) {
+            return inflightTotal == null ? Total.ZERO : inflightTotal;
         }
-        BigInteger value = parseValue(last.payload());
-        CounterSources sources = CounterSources.parse(last.headers().get(SOURCES));
+        BigInteger value = parseValue(lastMessage.payload());
+        CounterSources sources = CounterSources.parse(lastMessage.headers().get(SOURCES));
         return value == null || sources == null ? null : new Total(value, sources, 0);
     }
 }

@@ -115,7 +115,7 @@ public final class DirectGetHandler {
         List<String> filters = get.nextBySubject().isEmpty() ? List.of() : List.of(get.nextBySubject());
         long seq = search.startSeq(get);
         long pending = store.countFrom(seq, filters);
-        long last = 0;
+        long lastSentSeq = 0;
         int bytes = 0;
         for (int i = 0; i < get.multi().batch() && (i == 0 || bytes < maxBytes(get)); i++) {
             StoredMessage message = store.next(seq, filters);
@@ -126,25 +126,26 @@ public final class DirectGetHandler {
                 }
                 break;
             }
-            send(message, get.withoutHeaders() ? Headers.NONE : headersWithCounts(message, --pending, last));
-            last = message.seq();
-            seq = last + 1;
+            send(message, get.withoutHeaders() ? Headers.NONE : headersWithCounts(message, --pending, lastSentSeq));
+            lastSentSeq = message.seq();
+            seq = lastSentSeq + 1;
             bytes += size(message);
         }
-        sendEndOfBatch(pending, last, "");
+        sendEndOfBatch(pending, lastSentSeq, "");
     }
 
     private void sendLastPerSubject(ApiRequest.MessageGet get) {
         ApiRequest.MultiGet multi = get.multi();
         Instant time = multi.upToTime();
-        long upTo = time == null ? multi.upToSeq() : search.firstSeqSince(time) - 1;
-        boolean isPastEndOfFileStore = upTo > store.lastSeq() && store.config().storage() == Storage.FILE;
-        if (isPastEndOfFileStore || time != null && upTo < store.firstSeq()) {
+        long upToSeq = time == null ? multi.upToSeq() : search.firstSeqSince(time) - 1;
+        boolean isPastEndOfFileStore =
+                upToSeq > store.lastSeq() && store.config().storage() == Storage.FILE;
+        if (isPastEndOfFileStore || time != null && upToSeq < store.firstSeq()) {
             sendStatus(NOT_FOUND, "No Results");
             return;
         }
-        upTo = upTo == 0 ? store.lastSeq() : upTo;
-        List<Long> sequences = MessageSearch.lastSeqPerSubject(store, multi.lastForSubjects(), upTo);
+        upToSeq = upToSeq == 0 ? store.lastSeq() : upToSeq;
+        List<Long> sequences = MessageSearch.lastSeqPerSubject(store, multi.lastForSubjects(), upToSeq);
         if (sequences.isEmpty() || sequences.size() > MAX_SUBJECTS) {
             sendStatus(
                     sequences.isEmpty() ? NOT_FOUND : TOO_MANY_RESULTS,
@@ -152,24 +153,25 @@ public final class DirectGetHandler {
             return;
         }
         long pending = sequences.size();
-        long last = 0;
+        long lastSentSeq = 0;
         int bytes = 0;
-        int sent = 0;
+        int sentCount = 0;
         for (long seq : sequences) {
             StoredMessage message = store.get(seq);
-            boolean isLimitReached = multi.batch() > 0 && sent >= multi.batch() || sent > 0 && bytes >= maxBytes(get);
+            boolean isLimitReached =
+                    multi.batch() > 0 && sentCount >= multi.batch() || sentCount > 0 && bytes >= maxBytes(get);
             if (isLimitReached) {
                 break;
             }
             pending--;
             if (message != null && seq >= get.seq()) {
-                send(message, headersWithCounts(message, pending, last));
-                last = seq;
+                send(message, headersWithCounts(message, pending, lastSentSeq));
+                lastSentSeq = seq;
                 bytes += size(message);
-                sent++;
+                sentCount++;
             }
         }
-        sendEndOfBatch(pending, last, Long.toString(upTo));
+        sendEndOfBatch(pending, lastSentSeq, Long.toString(upToSeq));
     }
 
     private static int maxBytes(ApiRequest.MessageGet get) {
@@ -192,19 +194,19 @@ public final class DirectGetHandler {
                 .with("Nats-Time-Stamp", ApiTime.format(clock.instant(message.timeMicros())));
     }
 
-    private Headers headersWithCounts(StoredMessage message, long pending, long last) {
-        return withCounts(headersWithMetadata(message), pending, last);
+    private Headers headersWithCounts(StoredMessage message, long pending, long lastSentSeq) {
+        return withCounts(headersWithMetadata(message), pending, lastSentSeq);
     }
 
-    private static Headers withCounts(Headers headers, long pending, long last) {
+    private static Headers withCounts(Headers headers, long pending, long lastSentSeq) {
         return headers.with("Nats-Num-Pending", Long.toString(Math.max(0, pending)))
-                .with("Nats-Last-Sequence", Long.toString(last));
+                .with("Nats-Last-Sequence", Long.toString(lastSentSeq));
     }
 
-    private void sendEndOfBatch(long pending, long last, String upTo) {
+    private void sendEndOfBatch(long pending, long lastSentSeq, String upToSeq) {
         Delivery end = Delivery.status(stream, "", END_OF_BATCH, "EOB");
-        Headers headers = withCounts(end.headers(), pending, last);
-        send(upTo.isEmpty() ? headers : headers.with("Nats-UpTo-Sequence", upTo), Payload.EMPTY);
+        Headers headers = withCounts(end.headers(), pending, lastSentSeq);
+        send(upToSeq.isEmpty() ? headers : headers.with("Nats-UpTo-Sequence", upToSeq), Payload.EMPTY);
     }
 
     private void sendStatus(int code, String text) {

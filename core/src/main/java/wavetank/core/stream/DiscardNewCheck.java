@@ -46,16 +46,16 @@ final class DiscardNewCheck {
         if (config.discard() != Discard.NEW) {
             return "";
         }
-        boolean replaces = isSubjectFull(config, publish.subject(), Headers.NONE, 0);
+        boolean replacesOldest = isSubjectFull(config, publish.subject(), Headers.NONE, 0);
         if (config.discardNewPerSubject() && isSubjectFull(config, publish.subject(), publish.headers(), 0)) {
             return MAX_PER_SUBJECT_ERROR;
         }
-        if (config.maxMsgs() > 0 && store.messages() >= config.maxMsgs() && !replaces) {
+        if (config.maxMsgs() > 0 && store.messages() >= config.maxMsgs() && !replacesOldest) {
             return MAX_MESSAGES_ERROR;
         }
         int size = size(config, publish);
         boolean fits = config.maxBytes() <= 0 || store.bytes() + size <= config.maxBytes();
-        return fits || (replaces && store.firstMessageSize(publish.subject()) >= size) ? "" : MAX_BYTES_ERROR;
+        return fits || (replacesOldest && store.firstMessageSize(publish.subject()) >= size) ? "" : MAX_BYTES_ERROR;
     }
 
     /** Returns whether the per-subject limit is reached. A rollup is exempt because it frees its own space. */

@@ -28,15 +28,15 @@ final class DuplicateWindow {
      * message id is restored only if that message is within the window.
      */
     void rebuild(StreamStore store, long nowMicros) {
-        long from = store.lastSeq() + 1;
+        long firstSeqInWindow = store.lastSeq() + 1;
         for (long seq = store.lastSeq(); window > 0 && seq >= store.firstSeq(); seq--) {
             StoredMessage message = store.get(seq);
             if (message != null && message.timeMicros() < nowMicros - window) {
                 break;
             }
-            from = seq;
+            firstSeqInWindow = seq;
         }
-        for (long seq = from; seq <= store.lastSeq(); seq++) {
+        for (long seq = firstSeqInWindow; seq <= store.lastSeq(); seq++) {
             StoredMessage message = store.get(seq);
             if (message != null) {
                 record(message.headers().get(PublishValidator.MSG_ID), seq, message.timeMicros());
@@ -47,8 +47,8 @@ final class DuplicateWindow {
     /** Returns the sequence of the message stored with this id within the window, or 0. */
     long findSequence(String id, long nowMicros) {
         evictBefore(nowMicros - window);
-        SeenId found = seenIds.get(id);
-        return found == null ? 0 : found.seq;
+        SeenId seenId = seenIds.get(id);
+        return seenId == null ? 0 : seenId.seq;
     }
 
     /**

@@ -23,7 +23,7 @@ final class FastBatchHandler {
     private static final int MAX_UNACKED_MESSAGES = 500;
 
     private static final class Batch {
-        final FastBatchReply start;
+        final FastBatchReply firstReply;
         Inbox reply = Inbox.NONE;
 
         /** Batch sequence of the last message received. */
@@ -49,8 +49,8 @@ final class FastBatchHandler {
         /** Whether the idle timer is armed. */
         boolean timerArmed;
 
-        Batch(FastBatchReply start) {
-            this.start = start;
+        Batch(FastBatchReply firstReply) {
+            this.firstReply = firstReply;
         }
     }
 
@@ -149,11 +149,11 @@ final class FastBatchHandler {
     /** Drops a batch that has been idle for too long. A committing batch is kept until its messages are stored. */
     private void checkTimeout(Batch batch) {
         long remaining = batch.lastActivityAt + BatchPublishHandler.IDLE_TIMEOUT - env.now();
-        batch.timerArmed = remaining > 0 && batches.get(batch.start.id()) == batch;
+        batch.timerArmed = remaining > 0 && batches.get(batch.firstReply.id()) == batch;
         if (batch.timerArmed) {
             env.scheduler().schedule(remaining, () -> checkTimeout(batch));
         } else if (!batch.committing) {
-            batches.remove(batch.start.id(), batch);
+            batches.remove(batch.firstReply.id(), batch);
         }
     }
 
@@ -162,7 +162,7 @@ final class FastBatchHandler {
         boolean responded = false;
         if (batchReply.seq() > batch.lastReceived) {
             env.outbox().reply(reply, new ApiResponse.FlowGap(batch.lastReceived + 1, batchReply.seq() + 1));
-            if (batch.start.gapOk()) {
+            if (batch.firstReply.gapOk()) {
                 batch.lastReceived = batchReply.seq();
                 advanceIfIdle(batch);
                 responded = sendFlowAckIfDue(batch, reply);
@@ -177,11 +177,11 @@ final class FastBatchHandler {
 
     /** Returns whether the message is next in sequence or follows an allowed gap. Otherwise ends the batch. */
     private boolean checkSequence(StreamConfig config, Batch batch, FastBatchReply batchReply, Inbox reply) {
-        long expected = batch.lastReceived + 1;
-        if (batchReply.seq() > expected) {
-            env.outbox().reply(reply, new ApiResponse.FlowGap(expected, batchReply.seq()));
+        long expectedSeq = batch.lastReceived + 1;
+        if (batchReply.seq() > expectedSeq) {
+            env.outbox().reply(reply, new ApiResponse.FlowGap(expectedSeq, batchReply.seq()));
         }
-        if (batchReply.seq() == expected || batchReply.seq() > expected && batch.start.gapOk()) {
+        if (batchReply.seq() == expectedSeq || batchReply.seq() > expectedSeq && batch.firstReply.gapOk()) {
             batch.lastReceived = batchReply.seq();
             return true;
         }
@@ -207,14 +207,14 @@ final class FastBatchHandler {
         if (batch.lastReceived != batch.lastStored) {
             return false;
         }
-        batches.remove(batch.start.id());
+        batches.remove(batch.firstReply.id());
         env.outbox().reply(reply, acknowledgment(config, batch, batch.lastStreamSeq, false, batch.lastReceived));
         return true;
     }
 
     private static ApiResponse acknowledgment(
             StreamConfig config, Batch batch, long seq, boolean duplicate, long count) {
-        return new ApiResponse.PubAck(config.name(), "", seq, duplicate, batch.start.id(), (int) count, "");
+        return new ApiResponse.PubAck(config.name(), "", seq, duplicate, batch.firstReply.id(), (int) count, "");
     }
 
     /** Handles a message that was rejected or is a duplicate. */
@@ -263,7 +263,8 @@ final class FastBatchHandler {
             return false;
         }
         batch.lastAcked += (batch.lastStored - batch.lastAcked) / batch.ackInterval * batch.ackInterval;
-        int maxInterval = Math.min(batch.start.flow(), Math.max(1, MAX_UNACKED_MESSAGES / Math.max(1, batches.size())));
+        int maxInterval =
+                Math.min(batch.firstReply.flow(), Math.max(1, MAX_UNACKED_MESSAGES / Math.max(1, batches.size())));
         batch.ackInterval = batch.ackInterval < maxInterval
                 ? Math.min(maxInterval, 2 * batch.ackInterval)
                 : Math.max(maxInterval, batch.ackInterval / 2);
@@ -314,7 +315,7 @@ final class FastBatchHandler {
     /** Resumes all batches after this replica becomes the leader. Clients continue from the last stored message. */
     void resume() {
         for (Batch batch : List.copyOf(batches.values())) {
-            batch.ackInterval = initialAckInterval(batch.start, batches.size());
+            batch.ackInterval = initialAckInterval(batch.firstReply, batches.size());
             batch.committing = false;
             batch.pending = 0;
             batch.lastReceived = batch.lastStored;

@@ -38,7 +38,7 @@ final class MessageExpirer {
     private final Runnable onRemoved;
     private final Consumer<String> onMarkerNeeded;
     private final TreeSet<TtlDeadline> deadlines = new TreeSet<>();
-    private long armedFor = Micros.NEVER;
+    private long armedExpiryTime = Micros.NEVER;
     /** All messages below this sequence are exempt from the maximum age. */
     private long ageScanStart = 1;
 
@@ -83,30 +83,30 @@ final class MessageExpirer {
 
     /** Arms the timer for the next expiry, if any message can expire. */
     void arm() {
-        long due = deadlines.isEmpty() ? Micros.NEVER : deadlines.first().timeMicros;
-        StoredMessage oldest = maxAge() > 0 ? oldest() : null;
+        long expiryTime = deadlines.isEmpty() ? Micros.NEVER : deadlines.first().timeMicros;
+        StoredMessage oldest = maxAge() > 0 ? oldestAgeLimitedMessage() : null;
         if (oldest != null) {
-            due = Math.min(due, oldest.timeMicros() + maxAge());
+            expiryTime = Math.min(expiryTime, oldest.timeMicros() + maxAge());
         }
-        armFor(due);
+        armFor(expiryTime);
     }
 
-    private void armFor(long due) {
-        if (due < armedFor && !stopped) {
-            armedFor = due;
-            env.scheduler().schedule(Math.max(due - env.wallMicros(), 0) + 1, () -> onTimer(due));
+    private void armFor(long expiryTime) {
+        if (expiryTime < armedExpiryTime && !stopped) {
+            armedExpiryTime = expiryTime;
+            env.scheduler().schedule(Math.max(expiryTime - env.wallMicros(), 0) + 1, () -> onTimer(expiryTime));
         }
     }
 
     /** Returns the oldest message that is subject to the maximum age, or null. */
-    private @Nullable StoredMessage oldest() {
+    private @Nullable StoredMessage oldestAgeLimitedMessage() {
         if (!allowsMessageTtl()) {
             return store.messages() == 0 ? null : store.get(store.firstSeq());
         }
-        return nextByAge(store.firstSeq());
+        return nextAgeLimitedMessage(store.firstSeq());
     }
 
-    private @Nullable StoredMessage nextByAge(long from) {
+    private @Nullable StoredMessage nextAgeLimitedMessage(long from) {
         long seq = Math.max(from, ageScanStart);
         StoredMessage found = null;
         while (found == null && seq <= store.lastSeq()) {
@@ -127,14 +127,14 @@ final class MessageExpirer {
 
     /** Returns whether messages have expired but are not yet deleted. */
     boolean isDue() {
-        return !stopped && armedFor <= env.wallMicros();
+        return !stopped && armedExpiryTime <= env.wallMicros();
     }
 
-    private void onTimer(long due) {
-        if (stopped || due != armedFor) {
+    private void onTimer(long expiryTime) {
+        if (stopped || expiryTime != armedExpiryTime) {
             return;
         }
-        armedFor = Micros.NEVER;
+        armedExpiryTime = Micros.NEVER;
         long now = env.wallMicros();
         boolean awaitsMarker = false;
         if (!allowsMessageTtl()) {
@@ -155,10 +155,10 @@ final class MessageExpirer {
 
     private boolean expireByAge(long cutoff) {
         boolean awaitsMarker = false;
-        StoredMessage message = maxAge() > 0 ? nextByAge(store.firstSeq()) : null;
+        StoredMessage message = maxAge() > 0 ? nextAgeLimitedMessage(store.firstSeq()) : null;
         while (message != null && message.timeMicros() <= cutoff) {
             awaitsMarker |= !expire(message);
-            message = nextByAge(message.seq() + 1);
+            message = nextAgeLimitedMessage(message.seq() + 1);
         }
         return awaitsMarker;
     }

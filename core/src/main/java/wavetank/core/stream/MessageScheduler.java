@@ -49,7 +49,7 @@ final class MessageScheduler {
     private final Consumer<PublishRequest> publisher;
 
     /** Due time by schedule subject, in virtual µs. */
-    private final SortedMap<String, Long> due = new TreeMap<>();
+    private final SortedMap<String, Long> dueTimes = new TreeMap<>();
 
     /**
      * Schedules that have fired but whose message is not yet stored. They fire again after a leader change (NATS
@@ -79,7 +79,7 @@ final class MessageScheduler {
     }
 
     void stop() {
-        due.clear();
+        dueTimes.clear();
     }
 
     // ---- validation
@@ -96,7 +96,7 @@ final class MessageScheduler {
         if (hasInvalidZone) {
             return ApiErrors.MESSAGE_SCHEDULES_TIME_ZONE_INVALID;
         }
-        if (next(headers, Instant.EPOCH, cron).isEmpty()) {
+        if (nextFireTime(headers, Instant.EPOCH, cron).isEmpty()) {
             return ApiErrors.MESSAGE_SCHEDULES_PATTERN_INVALID;
         }
         long ttl = MessageTtl.parse(headers, TTL);
@@ -136,26 +136,26 @@ final class MessageScheduler {
             InflightMessages inflight,
             InflightMessages batch) {
         String next = publish.headers().get(NEXT);
-        String scheduler = publish.headers().get(SCHEDULER);
-        if (next.isEmpty() && scheduler.isEmpty()) {
+        String scheduleSubject = publish.headers().get(SCHEDULER);
+        if (next.isEmpty() && scheduleSubject.isEmpty()) {
             return null;
         }
-        if (!next.equals(PURGE) || scheduler.equals(publish.subject()) || !Subjects.isLiteral(scheduler)) {
+        if (!next.equals(PURGE) || scheduleSubject.equals(publish.subject()) || !Subjects.isLiteral(scheduleSubject)) {
             return ApiErrors.MESSAGE_SCHEDULES_SCHEDULER_INVALID;
         }
         if (!config.allowMsgSchedules()) {
             return ApiErrors.MESSAGE_SCHEDULES_DISABLED;
         }
-        boolean isScheduled;
-        if (batch.countFor(scheduler) > 0) {
-            isScheduled = batch.hasSchedule(scheduler);
-        } else if (inflight.countFor(scheduler) > 0) {
-            isScheduled = inflight.hasSchedule(scheduler);
+        boolean isCancellable;
+        if (batch.countFor(scheduleSubject) > 0) {
+            isCancellable = batch.hasSchedule(scheduleSubject);
+        } else if (inflight.countFor(scheduleSubject) > 0) {
+            isCancellable = inflight.hasSchedule(scheduleSubject);
         } else {
-            StoredMessage last = store.get(store.lastSeqOf(scheduler));
-            isScheduled = last == null || hasSchedule(last.headers());
+            StoredMessage lastMessage = store.get(store.lastSeqOf(scheduleSubject));
+            isCancellable = lastMessage == null || hasSchedule(lastMessage.headers());
         }
-        return isScheduled ? null : ApiErrors.MESSAGE_SCHEDULES_SCHEDULER_INVALID;
+        return isCancellable ? null : ApiErrors.MESSAGE_SCHEDULES_SCHEDULER_INVALID;
     }
 
     /** Returns whether the headers define a schedule. */
@@ -163,7 +163,7 @@ final class MessageScheduler {
         return !headers.get(PATTERN).isEmpty();
     }
 
-    private static Optional<Instant> next(Headers scheduleHeaders, Instant from, CronEvaluator cron) {
+    private static Optional<Instant> nextFireTime(Headers scheduleHeaders, Instant from, CronEvaluator cron) {
         return SchedulePattern.next(scheduleHeaders.get(PATTERN), scheduleHeaders.get(TIME_ZONE), from, cron);
     }
 
@@ -177,9 +177,9 @@ final class MessageScheduler {
     /** Adds a subject rollup to a schedule so that it replaces earlier messages on its subject. */
     static PublishRequest withImplicitRollup(PublishRequest publish) {
         Headers headers = publish.headers();
-        boolean isScheduled = !headers.get(PATTERN).isEmpty()
+        boolean needsRollupHeader = !headers.get(PATTERN).isEmpty()
                 && headers.get(PublishValidator.ROLLUP).isEmpty();
-        return isScheduled
+        return needsRollupHeader
                 ? publish.withContent(headers.with(PublishValidator.ROLLUP, "sub"), publish.payload())
                 : publish;
     }
@@ -196,27 +196,28 @@ final class MessageScheduler {
         }
         String pattern = message.headers().get(PATTERN);
         String next = message.headers().get(NEXT);
-        String scheduler = message.headers().get(SCHEDULER);
+        String scheduleSubject = message.headers().get(SCHEDULER);
         boolean isFinished = next.equals(PURGE);
-        boolean isChanged = unschedule(isFinished ? scheduler : message.subject());
+        boolean isChanged = unschedule(isFinished ? scheduleSubject : message.subject());
         if (!pattern.isEmpty()) {
-            Instant since = env.clock().at(message.timeMicros() - env.clock().skewMicros());
-            next(message.headers(), since, cron).ifPresent(time -> due.put(message.subject(), toVirtualTime(time)));
+            Instant storedAt = env.clock().at(message.timeMicros() - env.clock().skewMicros());
+            nextFireTime(message.headers(), storedAt, cron)
+                    .ifPresent(time -> dueTimes.put(message.subject(), toVirtualTime(time)));
             isChanged = true;
-        } else if (!next.isEmpty() && !isFinished && due.containsKey(scheduler)) {
-            due.put(scheduler, toVirtualTime(Instant.parse(next)));
-            inflight.remove(scheduler);
+        } else if (!next.isEmpty() && !isFinished && dueTimes.containsKey(scheduleSubject)) {
+            dueTimes.put(scheduleSubject, toVirtualTime(Instant.parse(next)));
+            inflight.remove(scheduleSubject);
             isChanged = true;
         }
         if (isChanged) {
             arm();
         }
-        return isFinished ? scheduler : "";
+        return isFinished ? scheduleSubject : "";
     }
 
     private boolean unschedule(String subject) {
         inflight.remove(subject);
-        return due.remove(subject) != null;
+        return dueTimes.remove(subject) != null;
     }
 
     /** Makes in-flight schedules eligible again after a leader change. */
@@ -230,13 +231,14 @@ final class MessageScheduler {
     }
 
     private void arm() {
-        long first = Micros.NEVER;
-        for (Map.Entry<String, Long> entry : due.entrySet()) {
-            first = inflight.contains(entry.getKey()) ? first : Math.min(first, entry.getValue());
+        long earliestDueTime = Micros.NEVER;
+        for (Map.Entry<String, Long> entry : dueTimes.entrySet()) {
+            earliestDueTime =
+                    inflight.contains(entry.getKey()) ? earliestDueTime : Math.min(earliestDueTime, entry.getValue());
         }
-        long delay = Math.max(MIN_DELAY, first - env.now());
+        long delay = Math.max(MIN_DELAY, earliestDueTime - env.now());
         // Only an earlier due time replaces the current timer.
-        if (first < Micros.NEVER && env.now() + delay < timerAt) {
+        if (earliestDueTime < Micros.NEVER && env.now() + delay < timerAt) {
             long at = env.now() + delay;
             timerAt = at;
             env.scheduler().schedule(delay, () -> onTimer(at));
@@ -248,11 +250,11 @@ final class MessageScheduler {
             return;
         }
         timerAt = Micros.NEVER;
-        for (String subject : due.keySet().toArray(new String[0])) {
+        for (String subject : dueTimes.keySet().toArray(new String[0])) {
             StoredMessage message = store.get(store.lastSeqOf(subject));
             if (message == null) {
                 unschedule(subject);
-            } else if (due.getOrDefault(subject, Micros.NEVER) <= env.now() && inflight.add(subject)) {
+            } else if (dueTimes.getOrDefault(subject, Micros.NEVER) <= env.now() && inflight.add(subject)) {
                 publisher.accept(buildPublish(message));
             }
         }
@@ -260,32 +262,32 @@ final class MessageScheduler {
     }
 
     /** Returns the occurrence after the one that is due. Missed occurrences are skipped. */
-    private Optional<Instant> nextOccurrence(StoredMessage scheduled) {
+    private Optional<Instant> nextOccurrence(StoredMessage schedule) {
         Instant now = env.clock().at(env.now());
-        Instant last = env.clock().at(due.getOrDefault(scheduled.subject(), env.now()));
-        return next(scheduled.headers(), last, cron)
+        Instant dueTime = env.clock().at(dueTimes.getOrDefault(schedule.subject(), env.now()));
+        return nextFireTime(schedule.headers(), dueTime, cron)
                 .filter(time -> !time.isBefore(now))
-                .or(() -> next(scheduled.headers(), now, cron));
+                .or(() -> nextFireTime(schedule.headers(), now, cron));
     }
 
     /**
      * Builds the message to publish. Its content comes from the last message on the {@link #SOURCE} subject, if there
      * is one, and otherwise from the schedule.
      */
-    private PublishRequest buildPublish(StoredMessage scheduled) {
-        Headers scheduleHeaders = scheduled.headers();
+    private PublishRequest buildPublish(StoredMessage schedule) {
+        Headers scheduleHeaders = schedule.headers();
         String pattern = scheduleHeaders.get(PATTERN);
         String source = scheduleHeaders.get(SOURCE);
-        StoredMessage last = source.isEmpty() ? null : store.get(store.lastSeqOf(source));
-        StoredMessage content = last == null ? scheduled : last;
+        StoredMessage lastSourceMessage = source.isEmpty() ? null : store.get(store.lastSeqOf(source));
+        StoredMessage content = lastSourceMessage == null ? schedule : lastSourceMessage;
         Headers headers = Headers.NONE;
         for (Headers.Header header : content.headers().fields()) {
             if (!header.name().matches("Nats-(Schedule.*|Expected-.*|Msg-Id|TTL|Rollup)")) {
                 headers = headers.with(header.name(), header.value());
             }
         }
-        Optional<Instant> next = SchedulePattern.isOneShot(pattern) ? Optional.empty() : nextOccurrence(scheduled);
-        headers = headers.with(SCHEDULER, scheduled.subject())
+        Optional<Instant> next = SchedulePattern.isOneShot(pattern) ? Optional.empty() : nextOccurrence(schedule);
+        headers = headers.with(SCHEDULER, schedule.subject())
                 .with(NEXT, next.map(ApiTime::format).orElse(PURGE));
         if (!scheduleHeaders.get(TTL).isEmpty()) {
             headers = headers.with(MessageTtl.HEADER, scheduleHeaders.get(TTL));

@@ -22,7 +22,7 @@ final class MessageTtl {
     static final long INVALID = -1;
 
     private static final Pattern SECONDS = Pattern.compile("\\d{1,9}");
-    private static final Pattern TOO_LONG = Pattern.compile("\\d{10}");
+    private static final Pattern TOO_MANY_DIGITS = Pattern.compile("\\d{10}");
 
     private MessageTtl() {}
 
@@ -65,6 +65,6 @@ final class MessageTtl {
     }
 
     private static long parseDuration(String text) {
-        return TOO_LONG.matcher(text).find() ? INVALID : DurationStrings.parse(text) / Micros.NANOS_PER_MICRO;
+        return TOO_MANY_DIGITS.matcher(text).find() ? INVALID : DurationStrings.parse(text) / Micros.NANOS_PER_MICRO;
     }
 }

@@ -16,7 +16,7 @@ import wavetank.core.api.stream.StreamConfig;
 final class PublishTracer {
     // NATS error codes.
     private static final int TOO_LARGE = 10054;
-    private static final int NOT_MATCH = 10060;
+    private static final int STREAM_MISMATCH = 10060;
     private static final int WRONG_ID = 10070;
     private static final int WRONG_SEQUENCE = 10071;
     private static final int STORE_FAILED = 10077;
@@ -118,18 +118,19 @@ final class PublishTracer {
         if (error == null) {
             return DUPLICATE_TEXT;
         }
-        String name = "'" + account + " > " + config.name() + "'";
+        String streamLabel = "'" + account + " > " + config.name() + "'";
         return switch (error.errCode()) {
-            case NOT_MATCH, STORE_FAILED, ROLLUP_FAILED -> error.description();
+            case STREAM_MISMATCH, STORE_FAILED, ROLLUP_FAILED -> error.description();
             case TTL_DISABLED -> "message TTL disabled";
             case DUPLICATE -> DUPLICATE_TEXT;
             case WRONG_SEQUENCE -> sequenceMismatch(publish, errorDetail(error));
             case WRONG_SUBJECT_SEQUENCE -> "last sequence by subject mismatch";
             case WRONG_ID ->
                 idMismatch(publish.headers().get(PublishValidator.EXPECTED_LAST_MSG_ID), errorDetail(error));
-            case TOO_LARGE -> isUnreplicated ? TOO_LARGE_TEXT : "JetStream message size exceeds limits for " + name;
+            case TOO_LARGE ->
+                isUnreplicated ? TOO_LARGE_TEXT : "JetStream message size exceeds limits for " + streamLabel;
             case HEADER_TOO_LARGE ->
-                isUnreplicated ? TOO_LARGE_TEXT : "JetStream header size exceeds limits for " + name;
+                isUnreplicated ? TOO_LARGE_TEXT : "JetStream header size exceeds limits for " + streamLabel;
             default -> error.toString();
         };
     }
@@ -139,15 +140,15 @@ final class PublishTracer {
         return error.description().substring(error.description().indexOf(": ") + 2);
     }
 
-    private static String sequenceMismatch(PublishRequest publish, String last) {
+    private static String sequenceMismatch(PublishRequest publish, String actual) {
         String expectedSubjectSeq = publish.headers().get(PublishValidator.EXPECTED_LAST_SUBJECT_SEQUENCE);
         return expectedSubjectSeq.isEmpty()
                 ? "last sequence mismatch: " + publish.headers().get(PublishValidator.EXPECTED_LAST_SEQUENCE) + " vs "
-                        + last
-                : "last sequence by subject mismatch: " + expectedSubjectSeq + " vs " + last;
+                        + actual
+                : "last sequence by subject mismatch: " + expectedSubjectSeq + " vs " + actual;
     }
 
-    private static String idMismatch(String expected, String last) {
-        return "last msgid mismatch: \"" + expected + "\" vs \"" + last + "\"";
+    private static String idMismatch(String expected, String actual) {
+        return "last msgid mismatch: \"" + expected + "\" vs \"" + actual + "\"";
     }
 }

@@ -32,7 +32,7 @@ final class PublishValidator {
     static final String EXPECTED_LAST_SUBJECT_SEQUENCE_SUBJECT = "Nats-Expected-Last-Subject-Sequence-Subject";
     static final String ROLLUP = "Nats-Rollup";
 
-    private static final int MAX_HEADERS = 64 << 10;
+    private static final int MAX_HEADER_BYTES = 64 << 10;
 
     /** Shared empty instance; never modified. */
     private static final InflightMessages NO_INFLIGHT = new InflightMessages();
@@ -204,11 +204,11 @@ final class PublishValidator {
         if (config.sealed()) {
             return ApiErrors.STREAM_SEALED;
         }
-        int headers = publish.headers().size();
-        if (config.maxMsgSize() >= 0 && headers + publish.payload().size() > config.maxMsgSize()) {
+        int headerBytes = publish.headers().size();
+        if (config.maxMsgSize() >= 0 && headerBytes + publish.payload().size() > config.maxMsgSize()) {
             return ApiErrors.STREAM_MESSAGE_EXCEEDS_MAXIMUM;
         }
-        return headers > MAX_HEADERS ? ApiErrors.STREAM_HEADER_EXCEEDS_MAXIMUM : null;
+        return headerBytes > MAX_HEADER_BYTES ? ApiErrors.STREAM_HEADER_EXCEEDS_MAXIMUM : null;
     }
 
     private static @Nullable ApiError checkExpectedStream(StreamConfig config, PublishRequest publish) {
@@ -234,7 +234,7 @@ final class PublishValidator {
         if (expected.isEmpty()) {
             return null;
         }
-        if (parse(expected) != lastSeq) {
+        if (parseSequence(expected) != lastSeq) {
             return ApiErrors.wrongLastSequence(lastSeq);
         }
         return batch.messages() > 0 ? ApiErrors.STREAM_WRONG_LAST_SEQUENCE : null;
@@ -243,17 +243,17 @@ final class PublishValidator {
     private @Nullable ApiError checkExpectedSubjectSequence(PublishRequest publish, InflightMessages batch) {
         String expected = publish.headers().get(EXPECTED_LAST_SUBJECT_SEQUENCE);
         if (expected.isEmpty()) {
-            boolean isMissing = !publish.headers()
+            boolean hasSubjectWithoutSequence = !publish.headers()
                     .get(EXPECTED_LAST_SUBJECT_SEQUENCE_SUBJECT)
                     .isEmpty();
-            return isMissing ? ApiErrors.STREAM_EXPECTED_LAST_SUBJECT_SEQUENCE_INVALID : null;
+            return hasSubjectWithoutSequence ? ApiErrors.STREAM_EXPECTED_LAST_SUBJECT_SEQUENCE_INVALID : null;
         }
         String subject = expectedSubject(publish.subject(), publish.headers());
         if (batch.countFor(subject) > 0 || inflight.countFor(subject) > 0 || inflight.hasExpectationOn(subject)) {
             return ApiErrors.STREAM_WRONG_LAST_SEQUENCE;
         }
-        long last = new MessageSearch(store, env.clock()).lastSeq(List.of(subject));
-        return parse(expected) == last ? null : ApiErrors.wrongLastSequence(last);
+        long lastSubjectSeq = new MessageSearch(store, env.clock()).lastSeq(List.of(subject));
+        return parseSequence(expected) == lastSubjectSeq ? null : ApiErrors.wrongLastSequence(lastSubjectSeq);
     }
 
     /**
@@ -329,7 +329,7 @@ final class PublishValidator {
         return ApiErrors.sequenceNotFound(seq);
     }
 
-    private static long parse(String number) {
+    private static long parseSequence(String number) {
         try {
             return Long.parseLong(number);
         } catch (NumberFormatException e) {

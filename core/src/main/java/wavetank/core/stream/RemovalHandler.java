@@ -24,14 +24,14 @@ final class RemovalHandler {
     }
 
     void apply(StreamOp.Purge op) {
-        long below = op.seq() > 0 ? op.seq() : op.upTo() + 1;
+        long purgeBelowSeq = op.seq() > 0 ? op.seq() : op.upTo() + 1;
         boolean isUnfiltered = op.filter().isEmpty() && op.keep() == 0;
         PurgeResult purged = PurgeResult.EMPTY;
         if (!isUnfiltered) {
-            purged = store.purge(op.filter(), below, op.keep());
-        } else if (below > 1 || stream.memberOrNull() == null && op.seq() == 0) {
+            purged = store.purge(op.filter(), purgeBelowSeq, op.keep());
+        } else if (purgeBelowSeq > 1 || stream.memberOrNull() == null && op.seq() == 0) {
             // On an empty replicated stream, a full purge means "below sequence 1" and has no effect.
-            purged = new PurgeResult(store.compact(below), null);
+            purged = new PurgeResult(store.compact(purgeBelowSeq), null);
         }
         notifyPurged(op.filter(), purged);
         if (stream.isResponder()) {
@@ -60,8 +60,8 @@ final class RemovalHandler {
         boolean isAllowed = stream.config().allowRollup() && stream.config().mirror() == null;
         String mode = isAllowed ? PublishValidator.rollup(op.headers()) : "";
         if (!mode.isEmpty()) {
-            String subjects = mode.equals("all") ? "" : op.subject();
-            notifyPurged(subjects, store.purge(subjects, seq, 0));
+            String filter = mode.equals("all") ? "" : op.subject();
+            notifyPurged(filter, store.purge(filter, seq, 0));
         }
     }
 
@@ -73,8 +73,8 @@ final class RemovalHandler {
         }
     }
 
-    private void notifyPurged(String subjects, PurgeResult purged) {
+    private void notifyPurged(String filter, PurgeResult purged) {
         listener.onRemoved(stream);
-        listener.onPurged(stream, subjects, purged);
+        listener.onPurged(stream, filter, purged);
     }
 }

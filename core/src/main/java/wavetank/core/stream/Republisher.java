@@ -61,9 +61,9 @@ final class Republisher {
         if (cached != null && republish.equals(cachedConfig)) {
             return cached;
         }
-        SubjectMapping next = new SubjectMapping(new SubjectTransform(republish.src(), republish.dest()));
+        SubjectMapping compiled = new SubjectMapping(new SubjectTransform(republish.src(), republish.dest()));
         cachedConfig = republish;
-        mapping = next;
-        return next;
+        mapping = compiled;
+        return compiled;
     }
 }

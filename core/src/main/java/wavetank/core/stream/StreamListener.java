@@ -56,5 +56,5 @@ public interface StreamListener {
      * Returns whether an unreplicated stream can write a message. After one failed write, all later writes fail (NATS
      * {@code setWriteErr}).
      */
-    boolean isWritable(StreamNode stream);
+    boolean checkWritable(StreamNode stream);
 }

@@ -189,7 +189,7 @@ public final class StreamNode implements StateMachine, StreamCatchupReceiver.Rep
     }
 
     /** Returns whether messages have expired but are not yet deleted. */
-    public boolean isExpiring() {
+    public boolean hasExpiredMessages() {
         return expirer.isDue();
     }
 
@@ -273,7 +273,7 @@ public final class StreamNode implements StateMachine, StreamCatchupReceiver.Rep
     private boolean submitMessage(StreamOp.Message op) {
         RaftMember raft = member;
         if (raft == null) {
-            boolean isWritable = listener.isWritable(this);
+            boolean isWritable = listener.checkWritable(this);
             if (isWritable) {
                 storeMessage(op);
             } else {
@@ -459,12 +459,12 @@ public final class StreamNode implements StateMachine, StreamCatchupReceiver.Rep
      */
     private void applyMessage(StreamOp.Message op) {
         validator.onApplied(config, op);
-        long last = store.lastSeq();
-        if (op.lseq() - clfs < last) {
+        long lastSeq = store.lastSeq();
+        if (op.lseq() - clfs < lastSeq) {
             return;
         }
-        if (op.lseq() != last + clfs) {
-            if (store.messages() == 0 && last == 0) {
+        if (op.lseq() != lastSeq + clfs) {
+            if (store.messages() == 0 && lastSeq == 0) {
                 store.compact(op.lseq() - clfs + 1);
             } else {
                 respond(op, new ApiResponse.PubFailed(config.name(), ApiErrors.STREAM_SEQUENCE_NOT_MATCH));

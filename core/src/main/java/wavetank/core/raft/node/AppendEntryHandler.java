@@ -115,7 +115,7 @@ final class AppendEntryHandler {
             node.endCatchup(out);
             return true;
         }
-        if (live && node.catchup.isStalled(node.lastIndex(), now)) {
+        if (live && node.catchup.checkStalled(node.lastIndex(), now)) {
             LogConflictResolver.requestCatchup(node, now, message, out);
         }
         return !live;

@@ -47,7 +47,7 @@ final class ConcurrentMembershipProtocol implements MembershipProtocol {
     /** Steps down in favor of the most up-to-date peer and keeps running as a follower. */
     @Override
     public boolean onLeaderRemoved(RaftState node, long now, RaftEffects out) {
-        node.becomeFollower(now, node.members.mostAdvanced(node.self()), TransitionReason.REMOVED, out);
+        node.becomeFollower(now, node.members.mostUpToDatePeer(node.self()), TransitionReason.REMOVED, out);
         return false;
     }
 

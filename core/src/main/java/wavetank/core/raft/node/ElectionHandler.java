@@ -41,7 +41,7 @@ final class ElectionHandler {
     }
 
     private static void waitForCatchup(RaftState node, long now, RaftEffects out) {
-        if (node.catchup.isStalled(node.lastIndex(), now)) {
+        if (node.catchup.checkStalled(node.lastIndex(), now)) {
             node.endCatchup(out);
         }
         node.electionTimer.reset(now);

@@ -48,8 +48,8 @@ final class LeadershipTransfer {
         if (preferred != NO_PEER && PeerSets.contains(healthy, preferred)) {
             return preferred;
         }
-        long skip = node.draw(Long.bitCount(healthy), RandomStream.STEP_DOWN_TARGET, now);
-        for (long i = 0; i < skip; i++) {
+        long peersToSkip = node.draw(Long.bitCount(healthy), RandomStream.STEP_DOWN_TARGET, now);
+        for (long i = 0; i < peersToSkip; i++) {
             healthy &= healthy - 1;
         }
         return Long.numberOfTrailingZeros(healthy);

@@ -23,7 +23,7 @@ final class LogTruncator {
         node.storage.syncIfDue(now);
         node.storage.truncateLog(index);
         node.setLastEntry(term, index);
-        if (node.members.changeIndex() > index) {
+        if (node.members.pendingChangeIndex() > index) {
             PeerSetUpdater.revertPendingChange(node, now, out);
         }
         if (node.storage.snapshotIndex() > index) {
@@ -45,7 +45,7 @@ final class LogTruncator {
     static void resetUnreadable(RaftState node, long now, long index, RaftEffects out) {
         out.log(LogLevel.WARN, "Got an error loading " + index + " index: no message found - will reset");
         if (node.role() == Role.LEADER) {
-            node.becomeFollower(now, node.members.mostAdvanced(node.self()), TransitionReason.LOG_UNREADABLE, out);
+            node.becomeFollower(now, node.members.mostUpToDatePeer(node.self()), TransitionReason.LOG_UNREADABLE, out);
         }
         reset(node, now, out);
         node.endCatchup(out);

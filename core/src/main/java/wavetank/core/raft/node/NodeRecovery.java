@@ -13,7 +13,7 @@ final class NodeRecovery {
 
     static void start(RaftState node, long now, RaftEffects out) {
         RaftStorage storage = node.storage;
-        assert !storage.isEmpty() : "storage has no peer set";
+        assert !storage.needsBootstrap() : "storage has no peer set";
         boolean isNew = node.isInitializing();
         storage.load(node.profile().discardsCorruptReplicas());
         // A stored vote for an unknown peer is restored as a self-vote, which also blocks all other candidates.
@@ -85,10 +85,10 @@ final class NodeRecovery {
             out.log(LogLevel.WARN, "Misaligned WAL, will truncate");
             node.storage.truncateLog(node.lastIndex());
         }
-        long unreadable = node.storage.firstUnreadable();
-        if (unreadable != 0) {
-            out.log(LogLevel.WARN, "Could not load " + unreadable + " from WAL");
-            node.storage.truncateLog(Math.max(node.lastIndex(), unreadable - 1));
+        long firstUnreadableIndex = node.storage.firstUnreadableIndex();
+        if (firstUnreadableIndex != 0) {
+            out.log(LogLevel.WARN, "Could not load " + firstUnreadableIndex + " from WAL");
+            node.storage.truncateLog(Math.max(node.lastIndex(), firstUnreadableIndex - 1));
         }
         for (long index = log.first(); log.contains(index); index++) {
             node.setLastEntry(log.termAt(index), index);

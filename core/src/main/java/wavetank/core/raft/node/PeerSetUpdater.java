@@ -31,9 +31,9 @@ final class PeerSetUpdater {
     /** Reverts the pending change after its entry was truncated. */
     static void revertPendingChange(RaftState node, long now, RaftEffects out) {
         int previousCount = node.members.size();
-        int restored = node.members.undoChange();
-        if (restored != NO_PEER) {
-            node.admission.clearRemoved(PeerSets.of(restored));
+        int restoredPeer = node.members.undoChange();
+        if (restoredPeer != NO_PEER) {
+            node.admission.clearRemoved(PeerSets.of(restoredPeer));
         }
         adjustClusterSize(node, now, node.members.size() > previousCount);
         node.persistPeers(out);

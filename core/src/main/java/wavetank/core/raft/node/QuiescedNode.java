@@ -45,7 +45,7 @@ final class QuiescedNode {
         static final ExtraState NONE =
                 new ExtraState(false, false, 0, PeerSets.ALL, Membership.NEVER_GROWN, 0, 0, null, null, null, null);
 
-        static ExtraState of(RaftState node, QuiescedGroup group, long contacts) {
+        static ExtraState of(RaftState node, QuiescedGroup group, long contactedPeers) {
             boolean isLeader = node.role() == Role.LEADER;
             boolean defaultStorage = node.storage.isFaultFree()
                     && node.isVotePersisted()
@@ -61,7 +61,7 @@ final class QuiescedNode {
                     node.overrunCount(),
                     node.catchup.inbox() == 0 ? null : node.catchup,
                     node.admission.isEmpty() ? null : node.admission,
-                    node.members.hasProgressOnlyFor(contacts, isLeader) ? null : node.members,
+                    node.members.hasProgressOnlyFor(contactedPeers, isLeader) ? null : node.members,
                     defaultStorage ? null : node.storage);
             return extra.isDefault() ? NONE : extra;
         }
@@ -112,7 +112,7 @@ final class QuiescedNode {
     private final int unsyncedCount;
     private final long nextSync;
     private final int storeNumber;
-    private final boolean isFile;
+    private final boolean isFileBacked;
     private final boolean foundingMember;
 
     /**
@@ -132,9 +132,9 @@ final class QuiescedNode {
         this.log = isLeader() || node.log.isSmallAndEqualTo(group.log) ? group.log : node.log;
         this.snapshot = node.storage.snapshot();
         this.unsyncedCount = (int) node.log.unsyncedCount();
-        this.nextSync = node.storage.syncTimer().next();
-        this.storeNumber = node.storage.number();
-        this.isFile = node.storage.isFile();
+        this.nextSync = node.storage.syncTimer().encodedNextSyncTime();
+        this.storeNumber = node.storage.storeNumber();
+        this.isFileBacked = node.storage.isFileBacked();
         this.foundingMember = node.storage.isFoundingMember();
     }
 
@@ -226,7 +226,7 @@ final class QuiescedNode {
         if (foundingMember) {
             storage.markFoundingMember();
         }
-        storage.assignToDisk(storeNumber, isFile);
+        storage.assignToDisk(storeNumber, isFileBacked);
         storage.syncTimer().restore(nextSync, group.syncInterval);
         return storage;
     }

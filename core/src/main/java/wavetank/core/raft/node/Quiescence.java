@@ -40,9 +40,9 @@ public final class Quiescence {
     /**
      * Returns whether a follower will do nothing but respond to the leader's heartbeats.
      *
-     * @param delay the maximum latency of a heartbeat, in µs
+     * @param maxLatency the maximum latency of a heartbeat, in µs
      */
-    public static boolean canQuiesceFollower(RaftNode node, RaftNode leader, long delay) {
+    public static boolean canQuiesceFollower(RaftNode node, RaftNode leader, long maxLatency) {
         long heartbeat = node.timings().heartbeat();
         return node.role() == Role.FOLLOWER
                 && node.leader() == leader.self()
@@ -51,7 +51,7 @@ public final class Quiescence {
                 && node.peers() == leader.peers()
                 && node.clusterSize() == leader.clusterSize()
                 && isIdle(node)
-                && node.timings().electionMin() > 2 * heartbeat + delay
+                && node.timings().electionMin() > 2 * heartbeat + maxLatency
                 && leader.members.replicated(node.self()) == node.lastIndex();
     }
 
@@ -76,20 +76,22 @@ public final class Quiescence {
     /** Returns whether every quorum check coincides with a heartbeat. */
     private static boolean isQuorumCheckAligned(RaftNode node, long now) {
         long heartbeat = node.timings().heartbeat();
-        long check = node.leaderState.quorumCheckAt();
-        return check >= now && (check - now) % heartbeat == 0 && node.timings().lostQuorumCheck() % heartbeat == 0;
+        long quorumCheckAt = node.leaderState.quorumCheckAt();
+        return quorumCheckAt >= now
+                && (quorumCheckAt - now) % heartbeat == 0
+                && node.timings().lostQuorumCheck() % heartbeat == 0;
     }
 
     /** Returns whether the running members form a quorum and will pass every future quorum check. */
     private static boolean keepsQuorum(RaftNode node, long now, long running, long roundTrip) {
         long heartbeat = node.timings().heartbeat();
-        long period = node.timings().lostQuorum();
+        long lostQuorumTimeout = node.timings().lostQuorum();
         long followers = running & ~PeerSets.of(node.self());
         return (running & ~node.peers()) == 0
                 && Long.bitCount(running) >= node.members.quorum()
                 && roundTrip < heartbeat
-                && heartbeat + roundTrip < period
-                && node.members.peersInContact(followers, now, period) == followers;
+                && heartbeat + roundTrip < lostQuorumTimeout
+                && node.members.peersInContact(followers, now, lostQuorumTimeout) == followers;
     }
 
     /**

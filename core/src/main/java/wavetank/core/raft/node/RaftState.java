@@ -431,10 +431,10 @@ public abstract class RaftState implements RaftView {
     // ---- assertions
 
     /**
-     * Asserts the invariants that hold between steps and returns true, for use in {@code assert node.invariant()}. A
+     * Asserts the invariants that hold between steps and returns true, for use in an {@code assert}. A
      * closed node is not checked, because it may have stopped in the middle of a step.
      */
-    public boolean invariant() {
+    public boolean assertInvariants() {
         if (role == Role.CLOSED) {
             return true;
         }
@@ -442,7 +442,7 @@ public abstract class RaftState implements RaftView {
         assert role != Role.LEADER || leader == self : "leader follows " + leader;
         assert role != Role.CANDIDATE || leader == NO_PEER : "candidate follows " + leader;
         assert storage.term() <= term : "persisted term " + storage.term() + " > " + term;
-        return progress.invariant(lastIndex) && leaderState.invariant(role == Role.LEADER);
+        return progress.assertInvariants(lastIndex) && leaderState.assertInvariants(role == Role.LEADER);
     }
 
     // ---- RaftView

@@ -34,7 +34,7 @@ final class TextbookMembershipProtocol extends SpeculativeMembershipProtocol {
     @Override
     public void onCommitted(RaftState node, long now, long index, int peer, boolean removal, RaftEffects out) {
         PeerSetUpdater.updateRemovalMark(node, now, peer, removal);
-        if (node.members.changeIndex() <= index) {
+        if (node.members.pendingChangeIndex() <= index) {
             super.onCommitted(node, now, index, peer, removal, out);
         }
     }

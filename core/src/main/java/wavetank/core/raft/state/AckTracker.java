@@ -42,8 +42,8 @@ public final class AckTracker {
         Arrays.fill(masks, 0);
     }
 
-    private void grow(long needed, long commit) {
-        int capacity = Math.max(MIN_CAPACITY, Integer.highestOneBit((int) needed - 1) * 2);
+    private void grow(long minCapacity, long commit) {
+        int capacity = Math.max(MIN_CAPACITY, Integer.highestOneBit((int) minCapacity - 1) * 2);
         long[] grown = new long[capacity];
         for (long index = commit + 1; index <= commit + masks.length; index++) {
             grown[(int) index & (capacity - 1)] = masks[slot(index)];

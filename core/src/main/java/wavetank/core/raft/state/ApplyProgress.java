@@ -127,7 +127,7 @@ public final class ApplyProgress {
     }
 
     /** Asserts the order of the indexes and returns true, for use in an {@code assert}. */
-    public boolean invariant(long lastIndex) {
+    public boolean assertInvariants(long lastIndex) {
         assert commit <= lastIndex : "commit " + commit + " > last index " + lastIndex;
         assert processed <= highestKnownCommit() : "processed " + processed + " > commit " + commit;
         assert applied <= processed : "applied " + applied + " > processed " + processed;

@@ -71,16 +71,16 @@ public final class CatchupState {
         return completedInbox;
     }
 
-    public boolean isActiveInbox(long sentTo) {
-        return active && sentTo == inbox;
+    public boolean isActiveInbox(long destinationInbox) {
+        return active && destinationInbox == inbox;
     }
 
     /**
      * Returns whether the node listens on an inbox. It still does after a catch-up completes, but not after one is
      * cancelled.
      */
-    public boolean acceptsInbox(long sentTo) {
-        return sentTo == completedInbox || isActiveInbox(sentTo);
+    public boolean acceptsInbox(long destinationInbox) {
+        return destinationInbox == completedInbox || isActiveInbox(destinationInbox);
     }
 
     /** Returns whether a log that ends at the given position has reached the target. */
@@ -92,7 +92,7 @@ public final class CatchupState {
      * Returns whether the last index has not advanced for too long, and records any progress. Called when a live entry
      * arrives or the election timer fires.
      */
-    public boolean isStalled(long lastIndex, long now) {
+    public boolean checkStalled(long lastIndex, long now) {
         if (progressIndex == lastIndex) {
             return now - progressAt > STALL_TIMEOUT;
         }

@@ -242,7 +242,7 @@ public final class LeaderState {
     // ---- assertions
 
     /** Asserts that this state is consistent with the node's role and returns true, for use in an {@code assert}. */
-    public boolean invariant(boolean isLeader) {
+    public boolean assertInvariants(boolean isLeader) {
         assert active == isLeader : "leader state is active: " + active;
         assert active == (heartbeatAt != NEVER) : "heartbeat timer: " + heartbeatAt;
         assert active == (quorumCheckAt != NEVER) : "quorum check timer: " + quorumCheckAt;

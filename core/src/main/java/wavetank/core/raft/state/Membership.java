@@ -86,14 +86,14 @@ public final class Membership {
     }
 
     private void moveProgress(long oldPeers) {
-        long[] old = progress;
+        long[] oldProgress = progress;
         progress = new long[size() * STRIDE];
         for (long remaining = peers; remaining != 0; remaining &= remaining - 1) {
             int peer = Long.numberOfTrailingZeros(remaining);
-            boolean known = PeerSets.contains(oldPeers, peer);
+            boolean wasMember = PeerSets.contains(oldPeers, peer);
             int from = rank(oldPeers, peer) * STRIDE;
-            progress[slot(peer)] = known ? old[from] : NO_CONTACT;
-            progress[slot(peer) + 1] = known ? old[from + 1] : 0;
+            progress[slot(peer)] = wasMember ? oldProgress[from] : NO_CONTACT;
+            progress[slot(peer) + 1] = wasMember ? oldProgress[from + 1] : 0;
         }
     }
 
@@ -189,8 +189,8 @@ public final class Membership {
 
     public void acknowledge(int peer, long index) {
         long[] table = progress();
-        int at = slot(peer) + 1;
-        table[at] = Math.max(table[at], index);
+        int ackSlot = slot(peer) + 1;
+        table[ackSlot] = Math.max(table[ackSlot], index);
     }
 
     /**
@@ -212,14 +212,15 @@ public final class Membership {
     }
 
     /**
-     * Returns whether only the peers in {@code known} have a contact time, and only they have an acknowledged index. On
-     * a follower, no peer may have an acknowledged index.
+     * Returns whether only the peers in {@code contactedPeers} have a contact time, and only they have an
+     * acknowledged index. On a follower, no peer may have an acknowledged index.
      */
-    public boolean hasProgressOnlyFor(long known, boolean isLeader) {
+    public boolean hasProgressOnlyFor(long contactedPeers, boolean isLeader) {
         for (long remaining = peers; remaining != 0; remaining &= remaining - 1) {
             int peer = Long.numberOfTrailingZeros(remaining);
-            boolean isKnown = PeerSets.contains(known, peer);
-            if ((!isKnown && lastContact(peer) != NO_CONTACT) || (!(isKnown && isLeader) && replicated(peer) != 0)) {
+            boolean isContacted = PeerSets.contains(contactedPeers, peer);
+            if ((!isContacted && lastContact(peer) != NO_CONTACT)
+                    || (!(isContacted && isLeader) && replicated(peer) != 0)) {
                 return false;
             }
         }
@@ -238,22 +239,22 @@ public final class Membership {
 
     /** Returns the members among {@code candidates} that were in contact within the last {@code period} µs. */
     public long peersInContact(long candidates, long now, long period) {
-        long set = 0;
+        long contactedPeers = 0;
         for (long remaining = peers & candidates; remaining != 0; remaining &= remaining - 1) {
             int peer = Long.numberOfTrailingZeros(remaining);
             long lastContact = lastContact(peer);
             if (lastContact != NO_CONTACT && now - lastContact < period) {
-                set |= PeerSets.of(peer);
+                contactedPeers |= PeerSets.of(peer);
             }
         }
-        return set;
+        return contactedPeers;
     }
 
     /**
      * Returns the other peer with the highest acknowledged index, or {@link RaftView#NO_PEER} (NATS
      * {@code selectNextLeader}).
      */
-    public int mostAdvanced(int self) {
+    public int mostUpToDatePeer(int self) {
         int best = NO_PEER;
         long highest = 0;
         for (long remaining = peers & ~PeerSets.of(self); remaining != 0; remaining &= remaining - 1) {
@@ -278,7 +279,7 @@ public final class Membership {
     }
 
     /** Returns the index of the pending change, or 0 if there is none. */
-    public long changeIndex() {
+    public long pendingChangeIndex() {
         PendingChange pending = pendingChange;
         return pending == null ? 0 : pending.index;
     }
@@ -322,6 +323,6 @@ public final class Membership {
 
     /** Returns the cluster size that corresponds to {@link #committedPeers}. */
     public int committedClusterSize(long index) {
-        return changeIndex() <= index ? clusterSize : Long.bitCount(committedPeers(index));
+        return pendingChangeIndex() <= index ? clusterSize : Long.bitCount(committedPeers(index));
     }
 }

@@ -66,7 +66,7 @@ final class LatentCorruption {
      * Returns whether the term, vote and peer files are intact, the log was not shortened and no lost vote sync is
      * pending.
      */
-    boolean isClean() {
+    boolean isLimitedToUnreadableEntries() {
         return corruptTermVote == null
                 && corruptPeers == null
                 && durableTermVote == null

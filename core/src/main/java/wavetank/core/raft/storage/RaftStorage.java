@@ -44,10 +44,10 @@ public final class RaftStorage implements RaftLog.Owner {
     private @Nullable LatentCorruption latentCorruption;
 
     /** Whether the log is file-backed rather than in memory. */
-    private boolean isFile = true;
+    private boolean isFileBacked = true;
 
     /** The store's sequence number on its server, used as a key for random draws. */
-    private int number;
+    private int storeNumber;
 
     public RaftStorage(RaftLog log) {
         this.log = log;
@@ -74,7 +74,7 @@ public final class RaftStorage implements RaftLog.Owner {
      * Returns whether the peer file is missing, so that the member must be bootstrapped before it starts. An empty peer
      * set does not count as missing.
      */
-    public boolean isEmpty() {
+    public boolean needsBootstrap() {
         return clusterSize == PeerFile.MISSING;
     }
 
@@ -82,20 +82,20 @@ public final class RaftStorage implements RaftLog.Owner {
      * Assigns this storage to a server's disk.
      *
      * @param newNumber the store's sequence number on that server
-     * @param newIsFile whether the log is file-backed
+     * @param fileBacked whether the log is file-backed
      */
-    public void assignToDisk(int newNumber, boolean newIsFile) {
-        number = newNumber;
-        isFile = newIsFile;
+    public void assignToDisk(int newNumber, boolean fileBacked) {
+        storeNumber = newNumber;
+        isFileBacked = fileBacked;
     }
 
-    public int number() {
-        return number;
+    public int storeNumber() {
+        return storeNumber;
     }
 
     /** Returns whether the log is file-backed. The term, vote and peer set always are. */
-    public boolean isFile() {
-        return isFile;
+    public boolean isFileBacked() {
+        return isFileBacked;
     }
 
     public long term() {
@@ -148,8 +148,8 @@ public final class RaftStorage implements RaftLog.Owner {
 
     /** Returns the index of the snapshot, or 0 if there is none. */
     public long snapshotIndex() {
-        RaftSnapshot last = snapshot;
-        return last == null ? 0 : last.index();
+        RaftSnapshot latest = snapshot;
+        return latest == null ? 0 : latest.index();
     }
 
     /**
@@ -169,9 +169,9 @@ public final class RaftStorage implements RaftLog.Owner {
     /**
      * Reads the files when a node starts, which makes latent corruption take effect.
      *
-     * @param verify whether the node detects all corruption and then discards its log and snapshot
+     * @param detectCorruption whether the node detects all corruption and then discards its log and snapshot
      */
-    public void load(boolean verify) {
+    public void load(boolean detectCorruption) {
         LatentCorruption corruption = latentCorruption;
         if (corruption == null) {
             return;
@@ -179,32 +179,33 @@ public final class RaftStorage implements RaftLog.Owner {
         TermVoteFile termVote = corruption.corruptTermVote;
         corruption.corruptTermVote = null;
         if (termVote != null) {
-            term = verify ? 0 : termVote.term();
-            vote = verify ? NO_PEER : termVote.vote();
+            term = detectCorruption ? 0 : termVote.term();
+            vote = detectCorruption ? NO_PEER : termVote.vote();
         }
         PeerFile peerFile = corruption.corruptPeers;
         corruption.corruptPeers = null;
-        if (peerFile != null && !verify) {
+        if (peerFile != null && !detectCorruption) {
             peers = peerFile.peers();
             clusterSize = peerFile.clusterSize();
         }
-        if (verify && (termVote != null || peerFile != null || corruption.logShortened || firstUnreadable() != 0)) {
+        if (detectCorruption
+                && (termVote != null || peerFile != null || corruption.logShortened || firstUnreadableIndex() != 0)) {
             discard();
         }
         corruption.logShortened = false;
     }
 
     /** Returns the index of the first unreadable entry, or 0 if there is none. */
-    public long firstUnreadable() {
+    public long firstUnreadableIndex() {
         long index = latentCorruption == null ? 0 : latentCorruption.firstUnreadableFrom(log.first());
         return log.contains(index) ? index : 0;
     }
 
     /** Prepares the log for a starting node. An in-memory store restarts without log and snapshot. */
     public void openLog() {
-        log.setRecordOverhead(isFile ? RaftLog.FILE_RECORD_OVERHEAD : RaftLog.MEMORY_RECORD_OVERHEAD);
-        if (!isFile) {
-            loseMemory();
+        log.setRecordOverhead(isFileBacked ? RaftLog.FILE_RECORD_OVERHEAD : RaftLog.MEMORY_RECORD_OVERHEAD);
+        if (!isFileBacked) {
+            loseLogAndSnapshot();
         }
     }
 
@@ -307,20 +308,20 @@ public final class RaftStorage implements RaftLog.Owner {
      */
     public long powerOff(long now, UnsyncedWritePolicy policy, long randomBits) {
         syncIfDue(now);
-        long pending = log.unsyncedCount();
-        long kept = policy.survivingWrites(pending, randomBits);
-        boolean torn = policy == UnsyncedWritePolicy.TORN && log.keepsUnsyncedEntry(kept);
-        long lost = pending > 0 ? log.loseUnsynced(kept) : 0;
+        long unsyncedWrites = log.unsyncedCount();
+        long survivingWrites = policy.survivingWrites(unsyncedWrites, randomBits);
+        boolean torn = policy == UnsyncedWritePolicy.TORN && log.keepsUnsyncedEntry(survivingWrites);
+        long lostEntries = unsyncedWrites > 0 ? log.loseUnsynced(survivingWrites) : 0;
         syncTimer.set(now, SyncSchedule.NONE);
         clearCorruptionAfterLog();
         if (torn) {
             ensureCorruption().markUnreadable(log.last());
         }
         if (latentCorruption != null && policy != UnsyncedWritePolicy.KEEP) {
-            latentCorruption.logShortened |= lost > 0;
+            latentCorruption.logShortened |= lostEntries > 0;
             latentCorruption.powerOff();
         }
-        return torn ? lost + 1 : lost;
+        return torn ? lostEntries + 1 : lostEntries;
     }
 
     /** Clears the corruption of entries beyond the end of the log, which will be rewritten. */
@@ -401,9 +402,9 @@ public final class RaftStorage implements RaftLog.Owner {
     public boolean isIntact() {
         return !logLost
                 && !snapshotCorrupt
-                && firstUnreadable() == 0
+                && firstUnreadableIndex() == 0
                 && !syncTimer.losesNextSync()
-                && (latentCorruption == null || latentCorruption.isClean());
+                && (latentCorruption == null || latentCorruption.isLimitedToUnreadableEntries());
     }
 
     /** Returns whether the storage is intact and tracks no latent corruption or write faults, not even past ones. */
@@ -422,7 +423,7 @@ public final class RaftStorage implements RaftLog.Owner {
      * kept.
      */
     public void discard() {
-        loseMemory();
+        loseLogAndSnapshot();
         logLost = true;
     }
 
@@ -434,7 +435,7 @@ public final class RaftStorage implements RaftLog.Owner {
     /**
      * Drops the log and snapshot, as when a process with an in-memory log exits. The term, vote and peer set are kept.
      */
-    public void loseMemory() {
+    public void loseLogAndSnapshot() {
         loseSnapshot();
         log.clear();
         if (latentCorruption != null) {
@@ -442,14 +443,14 @@ public final class RaftStorage implements RaftLog.Owner {
         }
     }
 
-    public void loseVote() {
+    public void loseTermAndVote() {
         term = 0;
         vote = NO_PEER;
     }
 
-    /** Erases everything, so that {@link #isEmpty} returns true. */
+    /** Erases everything, so that {@link #needsBootstrap} returns true. */
     public void wipe() {
-        loseVote();
+        loseTermAndVote();
         peers = 0;
         clusterSize = PeerFile.MISSING;
         loseSnapshot();
@@ -462,7 +463,7 @@ public final class RaftStorage implements RaftLog.Owner {
 
     /** Sets the initial peer set of a wiped member, as {@link #bootstrap} does. */
     public void rebootstrap(long newPeers, int newClusterSize) {
-        assert isEmpty();
+        assert needsBootstrap();
         peers = newPeers;
         clusterSize = newClusterSize;
     }
@@ -495,7 +496,7 @@ public final class RaftStorage implements RaftLog.Owner {
 
     /** Returns whether no write failure is active or pending. */
     public boolean hasNoWriteFaults() {
-        return writeFaults == null || writeFaults.isClear();
+        return writeFaults == null || writeFaults.allowsAllWrites();
     }
 
     /** Attempts a write of the given kind. If it fails, all later writes fail too. */
@@ -507,7 +508,7 @@ public final class RaftStorage implements RaftLog.Owner {
 
     /** Returns whether a write of the given kind fails now, consuming one injected failure. */
     public boolean nextWriteFails(WriteKind kind) {
-        return writeFaults != null && writeFaults.fails(kind);
+        return writeFaults != null && writeFaults.nextWriteFails(kind);
     }
 
     public RaftStorage copy() {
@@ -522,7 +523,7 @@ public final class RaftStorage implements RaftLog.Owner {
         copy.syncTimer.copyFrom(syncTimer);
         copy.latentCorruption = latentCorruption == null ? null : latentCorruption.copy();
         copy.writeFaults = writeFaults == null ? null : writeFaults.copy();
-        copy.assignToDisk(number, isFile);
+        copy.assignToDisk(storeNumber, isFileBacked);
         return copy;
     }
 

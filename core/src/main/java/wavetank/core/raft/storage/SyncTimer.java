@@ -63,9 +63,9 @@ public final class SyncTimer {
 
     /** Returns whether at least one of the syncs due by {@code now} was not lost. */
     private boolean consumeLostSyncs(long now) {
-        long due = interval == 0 ? 1 : 1 + (now - next) / interval;
-        boolean synced = due > syncsToLose;
-        syncsToLose -= (int) Math.min(due, syncsToLose);
+        long dueSyncs = interval == 0 ? 1 : 1 + (now - next) / interval;
+        boolean synced = dueSyncs > syncsToLose;
+        syncsToLose -= (int) Math.min(dueSyncs, syncsToLose);
         return synced;
     }
 
@@ -80,7 +80,7 @@ public final class SyncTimer {
     }
 
     /** Returns the encoded time of the next sync, for {@link #restore}. */
-    public long next() {
+    public long encodedNextSyncTime() {
         return next;
     }
 

@@ -22,19 +22,19 @@ final class WriteFaults {
     }
 
     /** Returns whether no failure is active or pending. */
-    boolean isClear() {
+    boolean allowsAllWrites() {
         return error == null && remainingFailures == 0;
     }
 
     /** Attempts a write of the given kind. If it fails, all later writes fail too. */
     void attempt(WriteKind kind) {
-        if (error == null && fails(kind)) {
+        if (error == null && nextWriteFails(kind)) {
             error = IO_ERROR;
         }
     }
 
     /** Returns whether a write of the given kind fails now, consuming one injected failure. */
-    boolean fails(WriteKind kind) {
+    boolean nextWriteFails(WriteKind kind) {
         if (failingKind != kind || remainingFailures == 0) {
             return error != null;
         }

@@ -50,9 +50,9 @@ public final class AdvisoryPublisher {
             @Override
             public void reply(Inbox to, ApiResponse response) {
                 runtime.reply(to, response);
-                AuditedRequest call = to.audit();
-                if (call != null) {
-                    audit(call, response);
+                AuditedRequest request = to.audit();
+                if (request != null) {
+                    audit(request, response);
                 }
             }
 
@@ -102,14 +102,14 @@ public final class AdvisoryPublisher {
             }
 
             @Override
-            public void publish(String account, Advisory.Event notice) {
-                runtime.publish(account, notice);
+            public void publish(String account, Advisory.Event event) {
+                runtime.publish(account, event);
             }
         };
     }
 
-    private void audit(AuditedRequest call, ApiResponse response) {
-        publish(call.client().account(), new Advisory.ApiAudit(spec.name(), call, response, spec.domain()));
+    private void audit(AuditedRequest request, ApiResponse response) {
+        publish(request.client().account(), new Advisory.ApiAudit(spec.name(), request, response, spec.domain()));
     }
 
     public void domainLeaderElected(String leader, Supplier<List<PeerInfo>> replicas) {
@@ -126,19 +126,24 @@ public final class AdvisoryPublisher {
         publishToBothAccounts(
                 account,
                 replicas,
-                to -> peers -> new Advisory.StreamLeaderElected(to, stream, spec.name(), peers, spec.domain()));
+                reportedAccount -> peers ->
+                        new Advisory.StreamLeaderElected(reportedAccount, stream, spec.name(), peers, spec.domain()));
     }
 
     public void streamQuorumLost(String account, String stream, Supplier<List<PeerInfo>> replicas) {
         publishToBothAccounts(
-                account, replicas, to -> peers -> new Advisory.StreamQuorumLost(to, stream, peers, spec.domain()));
+                account,
+                replicas,
+                reportedAccount ->
+                        peers -> new Advisory.StreamQuorumLost(reportedAccount, stream, peers, spec.domain()));
     }
 
     public void batchAbandoned(String account, String stream, String batch, String reason) {
         publishToBothAccounts(
                 account,
                 List::of,
-                to -> peers -> new Advisory.BatchAbandoned(to, stream, spec.domain(), batch, reason));
+                reportedAccount ->
+                        peers -> new Advisory.BatchAbandoned(reportedAccount, stream, spec.domain(), batch, reason));
     }
 
     public void consumerLeaderElected(
@@ -146,15 +151,16 @@ public final class AdvisoryPublisher {
         publishToBothAccounts(
                 account,
                 replicas,
-                to -> peers ->
-                        new Advisory.ConsumerLeaderElected(to, stream, consumer, spec.name(), peers, spec.domain()));
+                reportedAccount -> peers -> new Advisory.ConsumerLeaderElected(
+                        reportedAccount, stream, consumer, spec.name(), peers, spec.domain()));
     }
 
     public void consumerQuorumLost(String account, String stream, String consumer, Supplier<List<PeerInfo>> replicas) {
         publishToBothAccounts(
                 account,
                 replicas,
-                to -> peers -> new Advisory.ConsumerQuorumLost(to, stream, consumer, peers, spec.domain()));
+                reportedAccount -> peers ->
+                        new Advisory.ConsumerQuorumLost(reportedAccount, stream, consumer, peers, spec.domain()));
     }
 
     public void streamAction(String account, String stream, Advisory.ActionType action) {
@@ -180,13 +186,13 @@ public final class AdvisoryPublisher {
     /** Publishes an advisory in an account if the subject has a subscriber there. */
     public void publish(String account, Advisory advisory) {
         if (runtime.hasInterest(account, advisory.subject())) {
-            runtime.publish(account, notice(advisory));
+            runtime.publish(account, toEvent(advisory));
         }
     }
 
     /** Wraps an advisory with a new id and the current time. */
-    public Advisory.Event notice(Advisory advisory) {
-        return notice(nextId(), advisory);
+    public Advisory.Event toEvent(Advisory advisory) {
+        return toEvent(nextId(), advisory);
     }
 
     /**
@@ -208,14 +214,14 @@ public final class AdvisoryPublisher {
         if (systemHasInterest) {
             runtime.publish(
                     AccountConfig.SYSTEM_ACCOUNT,
-                    notice(id, factory.apply(account).apply(peers)));
+                    toEvent(id, factory.apply(account).apply(peers)));
         }
         if (ownerHasInterest) {
-            runtime.publish(account, notice(id, factory.apply("").apply(peers)));
+            runtime.publish(account, toEvent(id, factory.apply("").apply(peers)));
         }
     }
 
-    private Advisory.Event notice(String id, Advisory advisory) {
+    private Advisory.Event toEvent(String id, Advisory advisory) {
         return new Advisory.Event(id, clock.at(runtime.now()), advisory);
     }
 

@@ -15,20 +15,20 @@ public final class ApiResponder {
     }
 
     private final Outbox outbox;
-    private final int level;
+    private final int apiLevel;
     private final Runnable onChange;
-    private final Count server = new Count();
-    private final Map<String, Count> accounts = new HashMap<>();
+    private final Count serverCount = new Count();
+    private final Map<String, Count> accountCounts = new HashMap<>();
 
     /**
      * Creates a responder with all counts at zero.
      *
-     * @param level API level to report in the statistics
+     * @param apiLevel API level to report in the statistics
      * @param onChange runs after each counted response
      */
-    public ApiResponder(Outbox outbox, int level, Runnable onChange) {
+    public ApiResponder(Outbox outbox, int apiLevel, Runnable onChange) {
         this.outbox = outbox;
-        this.level = level;
+        this.apiLevel = apiLevel;
         this.onChange = onChange;
     }
 
@@ -51,23 +51,23 @@ public final class ApiResponder {
     }
 
     private void count(String account, boolean failed) {
-        Count accountCount = accounts.computeIfAbsent(account, a -> new Count());
+        Count accountCount = accountCounts.computeIfAbsent(account, a -> new Count());
         accountCount.total++;
-        server.total++;
+        serverCount.total++;
         if (failed) {
             accountCount.errors++;
-            server.errors++;
+            serverCount.errors++;
         }
         onChange.run();
     }
 
     public ApiStats serverStats() {
-        return new ApiStats(level, server.total, server.errors, 0);
+        return new ApiStats(apiLevel, serverCount.total, serverCount.errors, 0);
     }
 
     /** Returns the counts of one account, with the server's API level. */
     public ApiStats accountStats(String account) {
-        Count accountCount = accounts.getOrDefault(account, new Count());
-        return new ApiStats(level, accountCount.total, accountCount.errors, 0);
+        Count accountCount = accountCounts.getOrDefault(account, new Count());
+        return new ApiStats(apiLevel, accountCount.total, accountCount.errors, 0);
     }
 }

@@ -51,13 +51,13 @@ public final class ClusterInfoFactory {
     public ClusterInfo forReplicated(RaftMember member, GroupAssignment group, IntToLongFunction catchupLag) {
         RaftView view = member.view();
         int leader = view.leader();
-        long shown = view.peers() & group.peerSet();
+        long listedPeers = view.peers() & group.peerSet();
         if (leader != RaftView.NO_PEER) {
-            shown &= ~(1L << spec.index());
+            listedPeers &= ~(1L << spec.index());
         }
-        List<PeerInfo> replicas = peerInfos(view, shown, catchupLag);
-        Instant since = view.isLeader() ? env.clock().at(view.leaderSince()) : ApiTime.ZERO;
-        return new ClusterInfo(spec.cluster(), member.group(), leaderName(view), since, true, "$SYS", replicas);
+        List<PeerInfo> replicas = peerInfos(view, listedPeers, catchupLag);
+        Instant leaderSince = view.isLeader() ? env.clock().at(view.leaderSince()) : ApiTime.ZERO;
+        return new ClusterInfo(spec.cluster(), member.group(), leaderName(view), leaderSince, true, "$SYS", replicas);
     }
 
     /** Returns the other members of the meta group. */
@@ -72,9 +72,9 @@ public final class ClusterInfoFactory {
     public List<PeerInfo> members(RaftView view) {
         List<PeerInfo> members = new ArrayList<>(peerInfos(view, view.peers() & ~(1L << spec.index()), peer -> 0));
         if ((view.peers() & (1L << spec.index())) != 0) {
-            long active = view.isLeader() ? env.now() - view.leaderSince() : 0;
-            members.add(
-                    new PeerInfo(spec.name(), true, false, active * NANOS_PER_MICRO, 0, directory.id(spec.index())));
+            long leadershipDuration = view.isLeader() ? env.now() - view.leaderSince() : 0;
+            members.add(new PeerInfo(
+                    spec.name(), true, false, leadershipDuration * NANOS_PER_MICRO, 0, directory.id(spec.index())));
             members.sort(PeerInfo::compareByName);
         }
         return List.copyOf(members);
@@ -107,16 +107,22 @@ public final class ClusterInfoFactory {
     private PeerInfo peerInfo(RaftView view, int peer, IntToLongFunction catchupLag) {
         long now = env.now();
         long lastContact = view.lastContact(peer);
-        long active = lastContact < 0 ? 0 : Math.max(1, now - lastContact); // 0 means that there has been no contact
-        boolean known = nodes.get(peer) != null;
-        boolean current = view.isPeerCurrent(peer, now) && active <= STALE_AFTER;
-        long lag = known ? view.lag(peer) : 0;
-        long missing = catchupLag.applyAsLong(peer);
-        if (missing > 0) {
+        long sinceLastContact =
+                lastContact < 0 ? 0 : Math.max(1, now - lastContact); // 0 means that there has been no contact
+        boolean isKnownPeer = nodes.get(peer) != null;
+        boolean current = view.isPeerCurrent(peer, now) && sinceLastContact <= STALE_AFTER;
+        long lag = isKnownPeer ? view.lag(peer) : 0;
+        long pendingCatchupMessages = catchupLag.applyAsLong(peer);
+        if (pendingCatchupMessages > 0) {
             current = false;
-            lag = missing;
+            lag = pendingCatchupMessages;
         }
         return new PeerInfo(
-                nodes.nameOf(peer), current, nodes.isOffline(peer), active * NANOS_PER_MICRO, lag, directory.id(peer));
+                nodes.nameOf(peer),
+                current,
+                nodes.isOffline(peer),
+                sinceLastContact * NANOS_PER_MICRO,
+                lag,
+                directory.id(peer));
     }
 }

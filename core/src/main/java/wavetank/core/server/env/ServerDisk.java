@@ -38,10 +38,10 @@ public final class ServerDisk {
         private final String name;
 
         private StreamStore store;
-        private final MessageBlockCorruption blocks = new MessageBlockCorruption();
+        private final MessageBlockCorruption blockCorruption = new MessageBlockCorruption();
 
         /** Whether a readable block index was written when the process last exited. */
-        private boolean indexed;
+        private boolean hasValidIndex;
 
         /**
          * The configuration whose metadata file is corrupted, or null. Rewriting the file with a new configuration
@@ -57,14 +57,14 @@ public final class ServerDisk {
         private final SortedMap<String, ConsumerFiles> consumers = new TreeMap<>();
 
         /** Creation order on this disk, which keys the store's random draws. */
-        private final long number;
+        private final long storeNumber;
 
-        StreamFiles(StreamAssignment stream, StreamStore store, long number) {
+        StreamFiles(StreamAssignment stream, StreamStore store, long storeNumber) {
             this.name = key(stream.account(), stream.name());
             this.storage = stream.config().storage();
             this.identity = stream.identity();
             this.store = store;
-            this.number = number;
+            this.storeNumber = storeNumber;
         }
 
         @Override
@@ -94,23 +94,23 @@ public final class ServerDisk {
         }
 
         /** Adds the group names of the stream and of its unreplicated consumers. */
-        private void listGroups(List<String> names) {
-            names.add(identity.group());
-            listConsumers(names);
+        private void collectGroups(List<String> groupNames) {
+            groupNames.add(identity.group());
+            collectUnreplicatedConsumerGroups(groupNames);
         }
 
-        private void listConsumers(List<String> names) {
+        private void collectUnreplicatedConsumerGroups(List<String> groupNames) {
             for (ConsumerFiles consumer : consumers.values()) {
                 if (consumer.isUnreplicated) {
-                    names.add(consumer.identity.group());
+                    groupNames.add(consumer.identity.group());
                 }
             }
         }
 
-        private void listConsumersInMemory(List<String> names) {
+        private void collectMemoryConsumerGroups(List<String> groupNames) {
             for (ConsumerFiles consumer : consumers.values()) {
                 if (consumer.isUnreplicated && consumer.storage == Storage.MEMORY) {
-                    names.add(consumer.identity.group());
+                    groupNames.add(consumer.identity.group());
                 }
             }
         }
@@ -118,13 +118,14 @@ public final class ServerDisk {
         /** Reads the consumer states at startup, and reports unreadable ones to {@code warnings}. */
         private void recoverConsumers(boolean discardCorrupt, String stream, Consumer<String> warnings) {
             consumers.forEach((name, files) -> {
-                ConsumerStateFile corrupted = files.corrupted;
-                ConsumerState recovered = corrupted == null ? files.state : corrupted.read(files.state);
+                ConsumerStateFile corruptedStateFile = files.corruptedStateFile;
+                ConsumerState recovered =
+                        corruptedStateFile == null ? files.state : corruptedStateFile.read(files.state);
                 if (recovered == null) {
                     warnings.accept("Error adding consumer '" + stream + " > " + name
                             + "': error creating store for consumer: corrupt state file (10104)");
                 }
-                files.corrupted = null;
+                files.corruptedStateFile = null;
                 files.state = recovered == null || (discardCorrupt && recovered != files.state)
                         ? new ConsumerState()
                         : recovered;
@@ -184,9 +185,9 @@ public final class ServerDisk {
          * Returns whether a stored consumer that is not in {@code runningConsumers} matches the subject. A restarted
          * server loads its consumers before it recovers their assignments.
          */
-        public boolean hasInterest(String subject, Set<String> known) {
+        public boolean hasInterest(String subject, Set<String> runningConsumers) {
             return consumers.entrySet().stream()
-                    .anyMatch(entry -> !known.contains(entry.getKey())
+                    .anyMatch(entry -> !runningConsumers.contains(entry.getKey())
                             && Subjects.matchesAny(entry.getValue().config.filters(), subject));
         }
 
@@ -194,9 +195,9 @@ public final class ServerDisk {
          * Returns whether a stored consumer that is not in {@code runningConsumers} has yet to deliver the message or
          * to get its acknowledgment.
          */
-        public boolean needs(String subject, long seq, Set<String> known) {
+        public boolean needsMessage(String subject, long seq, Set<String> runningConsumers) {
             return consumers.entrySet().stream()
-                    .anyMatch(entry -> !known.contains(entry.getKey())
+                    .anyMatch(entry -> !runningConsumers.contains(entry.getKey())
                             && Subjects.matchesAny(entry.getValue().config.filters(), subject)
                             && entry.getValue()
                                     .state
@@ -210,7 +211,7 @@ public final class ServerDisk {
         private boolean isUnreplicated;
         private Storage storage = Storage.FILE;
         private ConsumerState state;
-        private @Nullable ConsumerStateFile corrupted;
+        private @Nullable ConsumerStateFile corruptedStateFile;
 
         ConsumerFiles(AssetIdentity identity, ConsumerConfig config, ConsumerState state) {
             this.identity = identity;
@@ -221,7 +222,7 @@ public final class ServerDisk {
 
     /** Source of the sync times of each message store, from virtual time {@code now} (µs) on. */
     public interface StoreSyncPolicy {
-        SyncSchedule scheduleFor(long number, long now);
+        SyncSchedule scheduleFor(long storeNumber, long now);
     }
 
     /** Source of uniform random numbers in [0, 1), keyed by store number and draw number. */
@@ -236,7 +237,7 @@ public final class ServerDisk {
 
     private final NameIndex<StreamFiles> streams = new NameIndex<>();
     private boolean full;
-    private StoreSyncPolicy syncPolicy = (number, now) -> SyncSchedule.NONE;
+    private StoreSyncPolicy syncPolicy = (storeNumber, now) -> SyncSchedule.NONE;
     private long storesCreated;
 
     /** Returns the files of all streams, by {@link #key}. */
@@ -285,7 +286,7 @@ public final class ServerDisk {
 
     private void makePersistent(StreamFiles files, LongSupplier clock) {
         files.store.enableJournal(clock);
-        files.store.setSyncSchedule(syncPolicy.scheduleFor(files.number, clock.getAsLong()));
+        files.store.setSyncSchedule(syncPolicy.scheduleFor(files.storeNumber, clock.getAsLong()));
     }
 
     public void setFull(boolean isFull) {
@@ -300,7 +301,7 @@ public final class ServerDisk {
     public void setSyncPolicy(long now, StoreSyncPolicy policy) {
         syncPolicy = policy;
         for (StreamFiles files : streams.sorted()) {
-            files.store.setSyncSchedule(policy.scheduleFor(files.number, now));
+            files.store.setSyncSchedule(policy.scheduleFor(files.storeNumber, now));
         }
     }
 
@@ -319,30 +320,30 @@ public final class ServerDisk {
      * exits.
      */
     public List<String> groupsInMemory() {
-        List<String> names = new ArrayList<>();
+        List<String> groupNames = new ArrayList<>();
         for (StreamFiles files : streams.sorted()) {
             if (files.storage == Storage.MEMORY) {
-                files.listGroups(names);
+                files.collectGroups(groupNames);
             } else {
-                files.listConsumersInMemory(names);
+                files.collectMemoryConsumerGroups(groupNames);
             }
         }
-        return names;
+        return groupNames;
     }
 
     /**
      * Drops everything that was held in memory.
      *
-     * @param clean whether the process flushed its buffers before it exited
+     * @param cleanExit whether the process flushed its buffers before it exited
      * @return the groups of the consumers that lost state
      */
-    public List<String> onProcessExit(boolean clean, long now) {
+    public List<String> onProcessExit(boolean cleanExit, long now) {
         List<String> affectedGroups = new ArrayList<>();
         streams.removeIf(files -> files.storage == Storage.MEMORY);
         for (StreamFiles files : streams.sorted()) {
-            files.indexed = clean;
-            files.dropVolatileConsumerState(clean ? Micros.NEVER : now, affectedGroups);
-            if (clean) {
+            files.hasValidIndex = cleanExit;
+            files.dropVolatileConsumerState(cleanExit ? Micros.NEVER : now, affectedGroups);
+            if (cleanExit) {
                 files.store.flush();
             } else {
                 files.store.onProcessKilled();
@@ -362,12 +363,12 @@ public final class ServerDisk {
     public List<String> powerOff(UnsyncedWritePolicy policy, boolean syncAlways, LongUnaryOperator random) {
         List<String> affectedGroups = new ArrayList<>();
         for (StreamFiles files : streams.sorted()) {
-            files.truncated = files.store.powerOff(policy, random.applyAsLong(files.number));
+            files.truncated = files.store.powerOff(policy, random.applyAsLong(files.storeNumber));
             if (files.truncated) {
                 affectedGroups.add(files.identity.group());
             }
             if (!syncAlways && policy != UnsyncedWritePolicy.KEEP) {
-                files.listConsumers(affectedGroups);
+                files.collectUnreplicatedConsumerGroups(affectedGroups);
                 files.consumers.clear();
             }
         }
@@ -384,8 +385,8 @@ public final class ServerDisk {
         for (StreamFiles files : streams.sorted()) {
             if (files.storage == Storage.FILE && files.store.messages() > 0) {
                 long[] draw = {0};
-                files.blocks.corrupt(files.store, corruption, () -> random.draw(files.number, draw[0]++));
-                files.listGroups(affectedGroups);
+                files.blockCorruption.corrupt(files.store, corruption, () -> random.draw(files.storeNumber, draw[0]++));
+                files.collectGroups(affectedGroups);
             }
         }
         return affectedGroups;
@@ -403,8 +404,8 @@ public final class ServerDisk {
                 long[] draw = {0};
                 affectedGroups.add(files.identity.group());
                 for (ConsumerFiles consumer : files.consumers.values()) {
-                    consumer.corrupted = ConsumerStateFile.corrupt(
-                            consumer.state, corruption, () -> random.draw(files.number, draw[0]++));
+                    consumer.corruptedStateFile = ConsumerStateFile.corrupt(
+                            consumer.state, corruption, () -> random.draw(files.storeNumber, draw[0]++));
                     affectedGroups.add(consumer.identity.group());
                 }
             }
@@ -419,20 +420,20 @@ public final class ServerDisk {
 
     /** Corrupts the block indexes. A running process rewrites them when it exits cleanly. */
     public void corruptIndexes() {
-        streams.sorted().forEach(files -> files.indexed = false);
+        streams.sorted().forEach(files -> files.hasValidIndex = false);
     }
 
     /** Returns the message bytes that a starting process must scan because they have no valid index. */
     public long bytesWithoutIndex() {
         long sum = 0;
         for (StreamFiles files : streams.sorted()) {
-            sum += files.indexed ? 0 : files.store.bytes();
+            sum += files.hasValidIndex ? 0 : files.store.bytes();
         }
         return sum;
     }
 
     /** Totals of the stored data over all accounts. */
-    public record DiskSummary(int streams, int consumers, long messages, long bytes) {
+    public record DiskSummary(int streams, int consumers, long messages, long bytesByAccount) {
         public static final DiskSummary EMPTY = new DiskSummary(0, 0, 0, 0);
     }
 
@@ -440,17 +441,17 @@ public final class ServerDisk {
         int consumers = 0;
         long messages = 0;
         long bytes = 0;
-        List<StreamFiles> all = streams.sorted();
-        for (StreamFiles files : all) {
+        List<StreamFiles> sortedStreams = streams.sorted();
+        for (StreamFiles files : sortedStreams) {
             consumers += files.consumers.size();
             messages += files.store.messages();
             bytes += files.store.bytes();
         }
-        return new DiskSummary(all.size(), consumers, messages, bytes);
+        return new DiskSummary(sortedStreams.size(), consumers, messages, bytes);
     }
 
     /** Returns the stored message bytes, by account. */
-    public SortedMap<String, Long> bytes() {
+    public SortedMap<String, Long> bytesByAccount() {
         SortedMap<String, Long> bytes = new TreeMap<>();
         for (StreamFiles files : streams.sorted()) {
             String account = files.name.substring(0, files.name.indexOf(SEPARATOR));
@@ -461,20 +462,20 @@ public final class ServerDisk {
 
     /** Returns the groups of all streams and unreplicated consumers. */
     public List<String> groups() {
-        List<String> names = new ArrayList<>();
-        streams.sorted().forEach(files -> files.listGroups(names));
-        return names;
+        List<String> groupNames = new ArrayList<>();
+        streams.sorted().forEach(files -> files.collectGroups(groupNames));
+        return groupNames;
     }
 
     /** Returns the groups of the unreplicated consumers of the given stream groups. */
     public List<String> consumerGroupsOf(List<String> streamGroups) {
-        List<String> names = new ArrayList<>();
+        List<String> groupNames = new ArrayList<>();
         for (StreamFiles files : streams.sorted()) {
             if (streamGroups.contains(files.identity.group())) {
-                files.listConsumers(names);
+                files.collectUnreplicatedConsumerGroups(groupNames);
             }
         }
-        return names;
+        return groupNames;
     }
 
     /** Makes the next {@code count} syncs of each message store report success without persisting anything. */
@@ -499,7 +500,7 @@ public final class ServerDisk {
                 warnings.accept("Stream metafile of '" + files.name + "': checksums do not match");
             }
             files.recoverConsumers(discardCorrupt, files.name, warnings);
-            boolean corrupted = files.blocks.recover(files.store, files.indexed) > 0 || files.truncated;
+            boolean corrupted = files.blockCorruption.recover(files.store, files.hasValidIndex) > 0 || files.truncated;
             files.truncated = false;
             if (corrupted && discardCorrupt && files.store.config().numReplicas() > 1) {
                 files.store = new StreamStore(files.store.config());

@@ -14,7 +14,7 @@ public interface ServerSockets {
         }
 
         @Override
-        public List<ClosedClient> closed() {
+        public List<ClosedClient> closedClients() {
             return List.of();
         }
 
@@ -49,7 +49,7 @@ public interface ServerSockets {
         }
 
         @Override
-        public boolean kick(long client) {
+        public boolean kick(long clientId) {
             return false;
         }
     };
@@ -69,15 +69,15 @@ public interface ServerSockets {
             String lang,
             String version,
             int port,
-            long since,
+            long connectedAt,
             long lastActivity,
             long rttMicros,
             DataStats in,
             DataStats out,
             List<Subscription> subscriptions) {
         /** Returns whether any subscription matches the subject. */
-        public boolean subscribesTo(String filter) {
-            return subscriptions.stream().anyMatch(subscription -> Subjects.matches(subscription.subject(), filter));
+        public boolean subscribesTo(String subject) {
+            return subscriptions.stream().anyMatch(subscription -> Subjects.matches(subscription.subject(), subject));
         }
     }
 
@@ -92,16 +92,16 @@ public interface ServerSockets {
     record Subscription(String subject, String queue, String sid, long msgs, long max) {}
 
     /** A closed client connection, with its close time and the NATS text for the reason ({@code ClosedState}). */
-    record ClosedClient(Client client, long stop, String reason) {}
+    record ClosedClient(Client client, long closedAt, String reason) {}
 
     /** A connection to another server. */
-    record Peer(int index, String id, long since, long rttMicros) {}
+    record Peer(int index, String id, long connectedAt, long rttMicros) {}
 
     /** Returns the open client connections, sorted by id. */
     List<Client> clients();
 
     /** Returns the most recently closed client connections, oldest first. */
-    List<ClosedClient> closed();
+    List<ClosedClient> closedClients();
 
     /** Returns the number of client connections since the process started. */
     long totalConnections();
@@ -122,5 +122,5 @@ public interface ServerSockets {
     List<Peer> peers();
 
     /** Closes a client connection. Returns false if there is no connection with this id. */
-    boolean kick(long client);
+    boolean kick(long clientId);
 }

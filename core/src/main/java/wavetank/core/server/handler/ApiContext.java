@@ -85,9 +85,9 @@ public final class ApiContext {
      *
      * @param member a Raft member whose closing cancels the response, or null
      */
-    void failLater(ApiCall call, String type, ApiError error, @Nullable Page page, @Nullable RaftMember unlessStopped) {
+    void failLater(ApiCall call, String type, ApiError error, @Nullable Page page, @Nullable RaftMember member) {
         env.scheduler().schedule(DELAYED_RESPONSE_WAIT, () -> {
-            if (unlessStopped == null || unlessStopped.view().role() != Role.CLOSED) {
+            if (member == null || member.view().role() != Role.CLOSED) {
                 fail(call, type, error, page);
             }
         });
@@ -113,20 +113,20 @@ public final class ApiContext {
      */
     @Nullable
     ApiError apiLevelError(ApiCall call) {
-        String required = call.requiredLevel();
-        if (required.isEmpty()) {
+        String requiredLevel = call.requiredLevel();
+        if (requiredLevel.isEmpty()) {
             return null;
         }
         boolean supported =
-                required.matches("[+-]?[0-9]{1,9}") && Integer.parseInt(required) <= spec.release().apiLevel;
+                requiredLevel.matches("[+-]?[0-9]{1,9}") && Integer.parseInt(requiredLevel) <= spec.release().apiLevel;
         return supported ? null : ApiErrors.REQUIRED_API_LEVEL;
     }
 
     /** Returns the API level error or parse error of a request, or null if it has neither. */
     @Nullable
     ApiError requestError(ApiCall call) {
-        ApiError level = apiLevelError(call);
-        return level == null ? malformedError(call) : level;
+        ApiError levelError = apiLevelError(call);
+        return levelError == null ? malformedError(call) : levelError;
     }
 
     /**
@@ -144,7 +144,7 @@ public final class ApiContext {
             return false;
         }
         ApiError error = apiLevelError(call);
-        if (error == null && !isEnabled(call.client().account())) {
+        if (error == null && !isJetStreamEnabled(call.client().account())) {
             error = ApiErrors.NOT_ENABLED_FOR_ACCOUNT;
         }
         error = error == null ? malformedError(call) : error;
@@ -155,12 +155,12 @@ public final class ApiContext {
     }
 
     /** Returns the paging fields of a list response. A clustered server reports all zeros for an empty page. */
-    Page detailsPage(Page page) {
+    Page listResponsePage(Page page) {
         return spec.isClustered() ? page.withZeroTotalIfEmpty() : page;
     }
 
     /** Returns whether JetStream is enabled for an account. */
-    boolean isEnabled(String account) {
+    boolean isJetStreamEnabled(String account) {
         AccountConfig config = server.accounts().get(account);
         return config != null && config.jetStream();
     }
@@ -179,8 +179,8 @@ public final class ApiContext {
         }
 
         long now = env.now();
-        boolean old = now - group.startedAt() > LEADERLESS_GRACE;
-        return old || (group.hadLeader() && now - startedAt > LEADERLESS_GRACE);
+        boolean gracePeriodOver = now - group.startedAt() > LEADERLESS_GRACE;
+        return gracePeriodOver || (group.hadLeader() && now - startedAt > LEADERLESS_GRACE);
     }
 
     /**

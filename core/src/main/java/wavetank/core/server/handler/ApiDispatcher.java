@@ -71,11 +71,11 @@ public final class ApiDispatcher {
         String subject = call.subject();
         if (subject.startsWith(SystemServices.SERVER_PREFIX)) {
             if (call.system()) {
-                onServer(call, subject.substring(SystemServices.SERVER_PREFIX.length()));
+                onServerRequest(call, subject.substring(SystemServices.SERVER_PREFIX.length()));
             }
         } else if (subject.startsWith(ACCOUNT_PREFIX)) {
             if (call.system()) {
-                onAccount(call, subject.substring(ACCOUNT_PREFIX.length()));
+                onAccountRequest(call, subject.substring(ACCOUNT_PREFIX.length()));
             }
         } else if (subject.startsWith(API_PREFIX) && api.meta.mustDeferPlanning()) {
             api.env.scheduler().schedule(DEFERRED_RETRY_DELAY, () -> dispatch(call));
@@ -104,7 +104,7 @@ public final class ApiDispatcher {
                         && (SystemServices.SERVER_ENDPOINTS.contains(service) || service.equals("KICK"));
     }
 
-    private void onAccount(ApiCall call, String suffix) {
+    private void onAccountRequest(ApiCall call, String suffix) {
         int dot = suffix.lastIndexOf('.');
         String account = suffix.substring(0, Math.max(0, dot));
         if (suffix.endsWith("." + CONNECTIONS)) {
@@ -114,7 +114,7 @@ public final class ApiDispatcher {
         }
     }
 
-    private void onServer(ApiCall call, String suffix) {
+    private void onServerRequest(ApiCall call, String suffix) {
         String serverId = api.spec.id();
         if (suffix.equals("PING") || suffix.equals("PING.STATSZ") || suffix.equals(serverId + ".STATSZ")) {
             system.statsz(call);
@@ -154,7 +154,7 @@ public final class ApiDispatcher {
         int dot = suffix.lastIndexOf('.');
         String stream = suffix.substring(dot + 1);
         switch (suffix.substring(0, Math.max(0, dot))) {
-            case "" -> onStreams(call, suffix);
+            case "" -> onStreamListing(call, suffix);
             case "CREATE" -> streams.create(call, stream);
             case "UPDATE" -> streams.update(call, stream);
             case "DELETE" -> streams.delete(call, stream);
@@ -170,7 +170,7 @@ public final class ApiDispatcher {
         }
     }
 
-    private void onStreams(ApiCall call, String suffix) {
+    private void onStreamListing(ApiCall call, String suffix) {
         if (suffix.equals("NAMES")) {
             streams.names(call);
         } else if (suffix.equals("LIST")) {

@@ -60,7 +60,7 @@ final class BackupApi {
     private @Nullable ApiError validate(ApiCall call, @Nullable HostedStream hosted) {
         return ApiResult.firstError(
                 () -> api.apiLevelError(call),
-                () -> api.isEnabled(call.client().account()) ? null : ApiErrors.NOT_ENABLED_FOR_ACCOUNT,
+                () -> api.isJetStreamEnabled(call.client().account()) ? null : ApiErrors.NOT_ENABLED_FOR_ACCOUNT,
                 () -> call.request() instanceof ApiRequest.Empty ? ApiErrors.BAD_REQUEST : null,
                 () -> hosted == null ? ApiErrors.STREAM_NOT_FOUND : null,
                 () -> api.malformedError(call),
@@ -89,7 +89,7 @@ final class BackupApi {
         String stream = hosted.assignment().name();
         Instant start = now();
         StreamState state = api.infos.backupState(hosted);
-        Iterator<byte[]> bytes = api.runtime
+        Iterator<byte[]> chunks = api.runtime
                 .backupFormat()
                 .write(buildBackup(hosted, !request.withoutConsumers()), api.env.clock(), api.env.now());
         api.respond(call, new ApiResponse.Backup(hosted.assignment().config(), state));
@@ -102,7 +102,7 @@ final class BackupApi {
                 new Outbox.Interest(account, request.deliverSubject(), ""),
                 ackSubject,
                 new BackupSender.Window(request.chunkSize(), request.windowSize()),
-                bytes,
+                chunks,
                 () -> {
                     api.server.transferSubjects().unsubscribe(account, ackSubject);
                     inProgress.remove(key(hosted));
@@ -136,11 +136,11 @@ final class BackupApi {
                 store.lastSeq(),
                 store.lastTimeMicros(),
                 messages,
-                withConsumers ? consumers(hosted) : List.of());
+                withConsumers ? fileBasedConsumers(hosted) : List.of());
     }
 
     /** Returns the file-based consumers. Memory-based consumers are not backed up. */
-    private static List<StreamBackup.Consumer> consumers(HostedStream hosted) {
+    private static List<StreamBackup.Consumer> fileBasedConsumers(HostedStream hosted) {
         List<StreamBackup.Consumer> consumers = new ArrayList<>();
         hosted.consumers().forEach((name, consumer) -> {
             if (!consumer.assignment().config().memStorage()) {

@@ -26,8 +26,8 @@ import wavetank.core.server.replica.HostedConsumer;
 
 /** Handler for requests that create, delete, list and query consumers, and for pull and step-down requests. */
 final class ConsumerApi {
-    private static final int NAMES_PAGE = 1_024;
-    private static final int LIST_PAGE = 256;
+    private static final int NAMES_PAGE_SIZE = 1_024;
+    private static final int LIST_PAGE_SIZE = 256;
 
     private final ApiContext api;
     private final ConsumerPlanner planner;
@@ -41,7 +41,7 @@ final class ConsumerApi {
         this.streams = streams;
     }
 
-    void create(ApiCall call, ConsumerCreateSubject names) {
+    void create(ApiCall call, ConsumerCreateSubject createSubject) {
         String type = "consumer_create_response";
         ApiError malformed = api.malformedError(call);
         if (malformed != null && api.meta.isLeader()) {
@@ -55,7 +55,7 @@ final class ConsumerApi {
             api.fail(call, type, ApiErrors.BAD_REQUEST);
             return;
         }
-        ApiResult<ApiRequest.ConsumerCreate> validated = names.validate(request);
+        ApiResult<ApiRequest.ConsumerCreate> validated = createSubject.validate(request);
         if (validated instanceof ApiResult.Failed<ApiRequest.ConsumerCreate> failed) {
             api.fail(call, type, failed.error());
         } else if (validated instanceof ApiResult.Ok<ApiRequest.ConsumerCreate> ok) {
@@ -89,11 +89,11 @@ final class ConsumerApi {
      * Returns {@code requested} with the start position of {@code existing}. A new mirror leader may request another
      * position, but on real servers the consumer keeps its original one.
      */
-    private static ConsumerConfig withStartPositionOf(ConsumerConfig old, ConsumerConfig next) {
-        return next.toBuilder()
-                .deliverPolicy(old.deliverPolicy())
-                .optStartSeq(old.optStartSeq())
-                .optStartTime(old.optStartTime())
+    private static ConsumerConfig withStartPositionOf(ConsumerConfig existing, ConsumerConfig requested) {
+        return requested.toBuilder()
+                .deliverPolicy(existing.deliverPolicy())
+                .optStartSeq(existing.optStartSeq())
+                .optStartTime(existing.optStartTime())
                 .build();
     }
 
@@ -106,14 +106,14 @@ final class ConsumerApi {
                     request.stream(),
                     List.of(name),
                     StreamApi.LEADER_LOOKUP_TIMEOUT,
-                    found -> proposeCreate(
-                            call, request, leader(found.consumers().get(name))));
+                    gathered -> proposeCreate(
+                            call, request, leaderIndex(gathered.consumers().get(name))));
         } else {
             proposeCreate(call, request, RaftView.NO_PEER);
         }
     }
 
-    private int leader(@Nullable ConsumerInfo info) {
+    private int leaderIndex(@Nullable ConsumerInfo info) {
         return info == null || info.cluster() == null
                 ? RaftView.NO_PEER
                 : api.directory.indexOfName(info.cluster().leader());
@@ -148,9 +148,9 @@ final class ConsumerApi {
         if (!api.checkMetaLeader(call, type, null)) {
             return;
         }
-        ApiError notEmpty = api.emptyBodyError(call);
-        if (notEmpty != null) {
-            api.fail(call, type, notEmpty);
+        ApiError bodyError = api.emptyBodyError(call);
+        if (bodyError != null) {
+            api.fail(call, type, bodyError);
             return;
         }
         ApiResult<List<MetaEntry>> decision =
@@ -176,7 +176,7 @@ final class ConsumerApi {
         for (ConsumerAssignment consumer : api.meta.state().consumers(account, stream)) {
             names.add(consumer.name());
         }
-        Page page = Page.at(offset(call), names.size(), NAMES_PAGE);
+        Page page = Page.at(offset(call), names.size(), NAMES_PAGE_SIZE);
         api.respond(call, new ApiResponse.ConsumerNames(page, page.slice(names)));
     }
 
@@ -194,26 +194,29 @@ final class ConsumerApi {
             api.fail(call, type, ApiErrors.STREAM_NOT_FOUND, Page.NONE);
             return;
         }
-        List<String> online = new ArrayList<>();
-        List<String> missing = new ArrayList<>();
+        List<String> onlineNames = new ArrayList<>();
+        List<String> missingNames = new ArrayList<>();
         List<ConsumerInfo> infos = new ArrayList<>();
-        List<ConsumerAssignment> all = new ArrayList<>(api.meta.state().consumers(account, stream));
-        Page page = Page.at(offset(call), all.size(), LIST_PAGE);
-        for (ConsumerAssignment consumer : page.slice(all)) {
+        List<ConsumerAssignment> assignments = new ArrayList<>(api.meta.state().consumers(account, stream));
+        Page page = Page.at(offset(call), assignments.size(), LIST_PAGE_SIZE);
+        for (ConsumerAssignment consumer : page.slice(assignments)) {
             if (api.nodes.areAllOffline(consumer.group().peerSet())) {
-                missing.add(consumer.name());
+                missingNames.add(consumer.name());
                 infos.add(api.infos.offlineConsumer(consumer));
             } else {
-                online.add(consumer.name());
+                onlineNames.add(consumer.name());
             }
         }
-        gatherer.gather(account, stream, online, found -> {
-            missing.addAll(found.missing());
-            infos.addAll(found.consumers().values());
+        gatherer.gather(account, stream, onlineNames, gathered -> {
+            missingNames.addAll(gathered.missing());
+            infos.addAll(gathered.consumers().values());
             api.respond(
                     call,
                     new ApiResponse.ConsumerList(
-                            api.detailsPage(page), List.copyOf(infos), List.copyOf(missing), new TreeMap<>()));
+                            api.listResponsePage(page),
+                            List.copyOf(infos),
+                            List.copyOf(missingNames),
+                            new TreeMap<>()));
         });
     }
 
@@ -276,7 +279,7 @@ final class ConsumerApi {
             requestError = requestError == null && !api.spec.isClustered() ? api.apiLevelError(call) : requestError;
             if (requestError != null) {
                 api.fail(call, type, requestError);
-            } else if (!api.isEnabled(call.client().account())) {
+            } else if (!api.isJetStreamEnabled(call.client().account())) {
                 api.fail(call, type, ApiErrors.NOT_ENABLED_FOR_ACCOUNT);
             } else {
                 api.fail(call, type, parent == null ? ApiErrors.STREAM_NOT_FOUND : ApiErrors.CONSUMER_NOT_FOUND);
@@ -297,15 +300,15 @@ final class ConsumerApi {
         StreamAssignment parent = api.meta.state().stream(account, stream);
         if (parent == null) {
             if (api.meta.isLeader()) {
-                boolean enabled = api.isEnabled(account);
+                boolean enabled = api.isJetStreamEnabled(account);
                 api.fail(call, type, enabled ? ApiErrors.STREAM_NOT_FOUND : ApiErrors.NOT_ENABLED_FOR_ACCOUNT);
             }
             return;
         }
-        ApiError level = api.apiLevelError(call);
+        ApiError levelError = api.apiLevelError(call);
         ConsumerAssignment assignment = api.meta.state().consumer(account, stream, consumer);
-        if (level != null || assignment == null) {
-            api.fail(call, type, level == null ? ApiErrors.CONSUMER_NOT_FOUND : level);
+        if (levelError != null || assignment == null) {
+            api.fail(call, type, levelError == null ? ApiErrors.CONSUMER_NOT_FOUND : levelError);
             return;
         }
         HostedConsumer hosted = api.replicas.consumer(account, stream, consumer);

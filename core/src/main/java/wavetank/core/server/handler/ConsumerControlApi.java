@@ -42,14 +42,14 @@ final class ConsumerControlApi {
             return;
         }
         ApiError error = pauseError(call, stream, consumer);
-        ConsumerAssignment found = api.meta.state().consumer(call.client().account(), stream, consumer);
-        if (error != null || found == null) {
+        ConsumerAssignment assignment = api.meta.state().consumer(call.client().account(), stream, consumer);
+        if (error != null || assignment == null) {
             api.fail(call, type, error == null ? ApiErrors.CONSUMER_NOT_FOUND : error);
             return;
         }
         Instant until = call.request() instanceof ApiRequest.Pause pause ? pause.until() : ApiTime.ZERO;
-        api.meta.propose(List.of(
-                new MetaEntry.AssignConsumer(found.withConfig(ConsumerPlanner.withPauseUntil(found.config(), until)))));
+        api.meta.propose(List.of(new MetaEntry.AssignConsumer(
+                assignment.withConfig(ConsumerPlanner.withPauseUntil(assignment.config(), until)))));
         Instant now = api.env.clock().at(api.env.now());
         api.respond(
                 call, new ApiResponse.ConsumerPause(until, now.isBefore(until) ? ApiTime.nanosBetween(now, until) : 0));
@@ -57,11 +57,11 @@ final class ConsumerControlApi {
 
     private @Nullable ApiError pauseError(ApiCall call, String stream, String consumer) {
         String account = call.client().account();
-        ApiError level = api.apiLevelError(call);
-        if (level != null) {
-            return level;
+        ApiError levelError = api.apiLevelError(call);
+        if (levelError != null) {
+            return levelError;
         }
-        if (!api.isEnabled(account)) {
+        if (!api.isJetStreamEnabled(account)) {
             return ApiErrors.NOT_ENABLED_FOR_ACCOUNT;
         }
         if (api.meta.state().stream(account, stream) == null) {
@@ -106,16 +106,16 @@ final class ConsumerControlApi {
         if (hosted == null || !hosted.node().isLeader()) {
             return;
         }
-        boolean hasGroup = hosted.assignment().config().priorityGroups().contains(group(call));
+        boolean hasGroup = hosted.assignment().config().priorityGroups().contains(requestedPriorityGroup(call));
         if (error != null || !hasGroup) {
             api.fail(call, type, error == null ? ApiErrors.CONSUMER_INVALID_PRIORITY_GROUP : error);
         } else {
-            hosted.node().unpin(group(call));
+            hosted.node().unpin(requestedPriorityGroup(call));
             api.respond(call, new ApiResponse.Unpinned());
         }
     }
 
-    private static String group(ApiCall call) {
+    private static String requestedPriorityGroup(ApiCall call) {
         return call.request() instanceof ApiRequest.Unpin unpin ? unpin.group() : "";
     }
 
@@ -124,7 +124,7 @@ final class ConsumerControlApi {
         if (error != null) {
             return error;
         }
-        String group = group(call);
+        String group = requestedPriorityGroup(call);
         if (group.isEmpty()) {
             return ApiErrors.invalidJson("consumer group not specified");
         }

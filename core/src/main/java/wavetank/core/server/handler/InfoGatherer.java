@@ -135,9 +135,11 @@ public final class InfoGatherer {
     }
 
     private void respondForLeaderless(
-            SystemMessage.InfoQuery query, List<HostedStream> hosted, Consumer<SystemMessage.InfoResponse> sink) {
+            SystemMessage.InfoQuery query,
+            List<HostedStream> leaderlessStreams,
+            Consumer<SystemMessage.InfoResponse> sink) {
         List<StreamInfo> streams = new ArrayList<>();
-        for (HostedStream stream : hosted) {
+        for (HostedStream stream : leaderlessStreams) {
             streams.add(api.infos.forList(stream));
         }
         sink.accept(new SystemMessage.InfoResponse(query.id(), streams, List.of()));

@@ -23,11 +23,11 @@ import wavetank.core.server.env.ApiCall;
  */
 final class OperatorApi {
     private final ApiContext api;
-    private final StreamMovePlanner moves;
+    private final StreamMovePlanner movePlanner;
 
     OperatorApi(ApiContext api, StreamPlanner planner) {
         this.api = api;
-        this.moves = new StreamMovePlanner(api.clusterView, planner);
+        this.movePlanner = new StreamMovePlanner(api.clusterView, planner);
     }
 
     /**
@@ -60,8 +60,8 @@ final class OperatorApi {
 
     private void move(ApiCall call, String account, String stream) {
         String type = "stream_update_response";
-        ApiError level = api.apiLevelError(call);
-        ApiError error = level == null ? api.malformedError(call) : level;
+        ApiError levelError = api.apiLevelError(call);
+        ApiError error = levelError == null ? api.malformedError(call) : levelError;
         if (error != null) {
             api.fail(call, type, error);
             return;
@@ -69,43 +69,46 @@ final class OperatorApi {
         ApiRequest.StreamMove request = call.request() instanceof ApiRequest.StreamMove move
                 ? move
                 : new ApiRequest.StreamMove("", "", "", List.of());
-        int from = RaftView.NO_PEER;
+        int sourcePeer = RaftView.NO_PEER;
         if (!request.server().isEmpty()) {
-            from = api.directory.indexOfName(request.server());
-            boolean isMember = from >= 0 && (api.meta.member().view().peers() & (1L << from)) != 0;
-            if (!isMember || api.nodes.get(from) == null) {
+            sourcePeer = api.directory.indexOfName(request.server());
+            boolean isMember = sourcePeer >= 0 && (api.meta.member().view().peers() & (1L << sourcePeer)) != 0;
+            if (!isMember || api.nodes.get(sourcePeer) == null) {
                 api.fail(call, type, ApiErrors.SERVER_NOT_MEMBER);
                 return;
             }
         }
-        StreamAssignment before = api.meta.inflight().stream(account, stream);
-        ApiResult<List<MetaEntry>> decision =
-                moves.move(account, stream, request, from, call.reply().withoutAuditBody());
-        if (propose(call, type, decision) && before != null) {
+        StreamAssignment currentAssignment = api.meta.inflight().stream(account, stream);
+        ApiResult<List<MetaEntry>> decision = movePlanner.move(
+                account, stream, request, sourcePeer, call.reply().withoutAuditBody());
+        if (propose(call, type, decision) && currentAssignment != null) {
             api.runtime.log(
                     LogLevel.INFO,
                     "Requested move for stream '" + account + " > " + stream + "' R="
-                            + before.config().numReplicas() + " from "
-                            + formatNames(before.group().peers()) + " to " + formatNames(peers(decision)));
+                            + currentAssignment.config().numReplicas() + " from "
+                            + formatNames(currentAssignment.group().peers()) + " to "
+                            + formatNames(plannedPeers(decision)));
         }
     }
 
     private void cancel(ApiCall call, String account, String stream) {
         String type = "stream_update_response";
-        ApiError level = api.apiLevelError(call);
-        if (level != null) {
-            api.fail(call, type, level);
+        ApiError levelError = api.apiLevelError(call);
+        if (levelError != null) {
+            api.fail(call, type, levelError);
             return;
         }
-        StreamAssignment before = api.meta.inflight().stream(account, stream);
+        StreamAssignment currentAssignment = api.meta.inflight().stream(account, stream);
         ApiResult<List<MetaEntry>> decision =
-                moves.cancel(account, stream, call.reply().withoutAuditBody());
-        if (propose(call, type, decision) && before != null) {
+                movePlanner.cancel(account, stream, call.reply().withoutAuditBody());
+        if (propose(call, type, decision) && currentAssignment != null) {
             api.runtime.log(
                     LogLevel.INFO,
-                    "Requested cancel of move: R=" + before.config().numReplicas() + " '" + account + " > " + stream
-                            + "' to peer set " + formatNames(before.group().peers()) + " and restore previous peer set "
-                            + formatNames(peers(decision)));
+                    "Requested cancel of move: R=" + currentAssignment.config().numReplicas() + " '" + account + " > "
+                            + stream
+                            + "' to peer set "
+                            + formatNames(currentAssignment.group().peers()) + " and restore previous peer set "
+                            + formatNames(plannedPeers(decision)));
         }
     }
 
@@ -118,7 +121,7 @@ final class OperatorApi {
         return false;
     }
 
-    private static List<Integer> peers(ApiResult<List<MetaEntry>> decision) {
+    private static List<Integer> plannedPeers(ApiResult<List<MetaEntry>> decision) {
         MetaEntry first = ((ApiResult.Ok<List<MetaEntry>>) decision).value().get(0);
         return ((MetaEntry.UpdateStream) first).assignment().group().peers();
     }
@@ -139,9 +142,9 @@ final class OperatorApi {
             return;
         }
         List<MetaEntry> entries = new ArrayList<>();
-        int streams = 0;
+        int streamCount = 0;
         for (StreamAssignment stream : api.meta.state().streams(account)) {
-            streams++;
+            streamCount++;
             for (ConsumerAssignment consumer : api.meta.state().consumers(account, stream.name())) {
                 entries.add(new MetaEntry.RemoveConsumer(
                         consumer.client(),
@@ -154,8 +157,8 @@ final class OperatorApi {
         }
         api.runtime.log(
                 LogLevel.INFO,
-                "Purge request for account " + account + " (streams: " + streams + ", consumer: "
-                        + (entries.size() - streams) + ", hasAccount: " + (streams > 0) + ")");
+                "Purge request for account " + account + " (streams: " + streamCount + ", consumer: "
+                        + (entries.size() - streamCount) + ", hasAccount: " + (streamCount > 0) + ")");
         api.meta.propose(entries);
         api.respond(call, new ApiResponse.Initiated(type));
     }

@@ -51,7 +51,7 @@ final class RestoreApi {
     private @Nullable ApiError validate(ApiCall call, String name) {
         return ApiResult.firstError(
                 () -> api.apiLevelError(call),
-                () -> api.isEnabled(call.client().account()) ? null : ApiErrors.NOT_ENABLED_FOR_ACCOUNT,
+                () -> api.isJetStreamEnabled(call.client().account()) ? null : ApiErrors.NOT_ENABLED_FOR_ACCOUNT,
                 () -> call.request() instanceof ApiRequest.Empty ? ApiErrors.BAD_REQUEST : null,
                 () -> api.malformedError(call),
                 () -> hasNameMismatch(call, name) ? ApiErrors.STREAM_MISMATCH : null,

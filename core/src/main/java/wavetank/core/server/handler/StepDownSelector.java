@@ -35,8 +35,8 @@ final class StepDownSelector {
             return rejected("preferred server \"" + name + "\" is already leader");
         }
         int peer = api.directory.indexOfName(name);
-        boolean member = peer >= 0 && (group.peers() & (1L << peer)) != 0 && api.nodes.get(peer) != null;
-        return member ? new Successor.Peer(peer) : rejected("preferred server \"" + name + "\" not known");
+        boolean isMember = peer >= 0 && (group.peers() & (1L << peer)) != 0 && api.nodes.get(peer) != null;
+        return isMember ? new Successor.Peer(peer) : rejected("preferred server \"" + name + "\" not known");
     }
 
     private static Successor byPlacement(ApiContext api, Placement placement, RaftView group) {

@@ -31,9 +31,9 @@ import wavetank.core.stream.store.StoredMessage;
 
 /** Handler for stream requests. Every server receives each request; the meta leader or the stream leader responds. */
 final class StreamApi {
-    private static final int NAMES_PAGE = 1_024;
-    private static final int LIST_PAGE = 256;
-    private static final int SUBJECTS_PAGE = 100_000;
+    private static final int NAMES_PAGE_SIZE = 1_024;
+    private static final int LIST_PAGE_SIZE = 256;
+    private static final int SUBJECTS_PAGE_SIZE = 100_000;
     static final long LEADER_LOOKUP_TIMEOUT = 2 * SECOND;
 
     private final ApiContext api;
@@ -106,36 +106,37 @@ final class StreamApi {
             return;
         }
         String account = call.client().account();
-        ApiResult<StreamConfig> checked = planner.validateUpdate(account, request, api.server.limits(account));
-        if (checked instanceof ApiResult.Failed<StreamConfig> failure) {
+        ApiResult<StreamConfig> validated = planner.validateUpdate(account, request, api.server.limits(account));
+        if (validated instanceof ApiResult.Failed<StreamConfig> failure) {
             api.fail(call, type, failure.error());
             return;
         }
-        StreamConfig next = ((ApiResult.Ok<StreamConfig>) checked).value();
+        StreamConfig newConfig = ((ApiResult.Ok<StreamConfig>) validated).value();
         StreamAssignment current = api.meta.inflight().stream(account, name);
-        if (!name.equals(next.name())) {
+        if (!name.equals(newConfig.name())) {
             api.fail(call, type, ApiErrors.STREAM_MISMATCH);
         } else if (current != null && api.nodes.areAllOffline(current.group().peerSet())) {
             api.failLater(call, type, ApiErrors.STREAM_OFFLINE, null, null);
-        } else if (planner.needsLeader(account, next)) {
-            gatherer.gather(account, "", List.of(name), LEADER_LOOKUP_TIMEOUT, found -> {
-                StreamInfo info = found.streams().get(name);
+        } else if (planner.needsLeader(account, newConfig)) {
+            gatherer.gather(account, "", List.of(name), LEADER_LOOKUP_TIMEOUT, gathered -> {
+                StreamInfo info = gathered.streams().get(name);
                 int leader = info == null || info.cluster() == null
                         ? RaftView.NO_PEER
                         : api.directory.indexOfName(info.cluster().leader());
-                update(call, type, next, leader);
+                update(call, type, newConfig, leader);
             });
         } else {
-            update(call, type, next, RaftView.NO_PEER);
+            update(call, type, newConfig, RaftView.NO_PEER);
         }
     }
 
-    private void update(ApiCall call, String type, StreamConfig next, int leader) {
+    private void update(ApiCall call, String type, StreamConfig newConfig, int leader) {
         AccountLimits limits = api.server.limits(call.client().account());
         propose(
                 call,
                 type,
-                planner.update(call.client(), next, limits, leader, call.reply().withoutAuditBody()));
+                planner.update(
+                        call.client(), newConfig, limits, leader, call.reply().withoutAuditBody()));
     }
 
     void delete(ApiCall call, String name) {
@@ -143,9 +144,9 @@ final class StreamApi {
         if (!api.checkMetaLeader(call, type, null)) {
             return;
         }
-        ApiError notEmpty = api.emptyBodyError(call);
-        if (notEmpty != null) {
-            api.fail(call, type, notEmpty);
+        ApiError bodyError = api.emptyBodyError(call);
+        if (bodyError != null) {
+            api.fail(call, type, bodyError);
             return;
         }
         propose(call, type, planner.delete(call.client(), name, call.reply().withoutAuditBody()));
@@ -153,22 +154,22 @@ final class StreamApi {
 
     void names(ApiCall call) {
         String type = "stream_names_response";
-        ApiRequest.StreamPage page = page(call);
+        ApiRequest.StreamPage page = pageRequest(call);
         if (api.checkMetaLeader(call, type, Page.NONE)) {
             List<String> names = new ArrayList<>();
-            for (StreamAssignment stream : matching(call, page)) {
+            for (StreamAssignment stream : matchingStreams(call, page)) {
                 names.add(stream.name());
             }
-            Page shown = Page.at(page.offset(), names.size(), NAMES_PAGE);
-            api.respond(call, new ApiResponse.StreamNames(shown, shown.slice(names)));
+            Page responsePage = Page.at(page.offset(), names.size(), NAMES_PAGE_SIZE);
+            api.respond(call, new ApiResponse.StreamNames(responsePage, responsePage.slice(names)));
         }
     }
 
-    private static ApiRequest.StreamPage page(ApiCall call) {
+    private static ApiRequest.StreamPage pageRequest(ApiCall call) {
         return call.request() instanceof ApiRequest.StreamPage page ? page : new ApiRequest.StreamPage(0, "");
     }
 
-    private List<StreamAssignment> matching(ApiCall call, ApiRequest.StreamPage page) {
+    private List<StreamAssignment> matchingStreams(ApiCall call, ApiRequest.StreamPage page) {
         List<StreamAssignment> streams = new ArrayList<>();
         for (StreamAssignment stream : api.meta.state().streams(call.client().account())) {
             if (page.subject().isEmpty() || matchesSubject(stream, page.subject())) {
@@ -192,29 +193,29 @@ final class StreamApi {
         if (!api.checkMetaLeader(call, type, Page.NONE)) {
             return;
         }
-        ApiRequest.StreamPage page = page(call);
-        List<StreamAssignment> all = matching(call, page);
-        Page shown = Page.at(page.offset(), all.size(), LIST_PAGE);
-        List<String> online = new ArrayList<>();
+        ApiRequest.StreamPage page = pageRequest(call);
+        List<StreamAssignment> assignments = matchingStreams(call, page);
+        Page responsePage = Page.at(page.offset(), assignments.size(), LIST_PAGE_SIZE);
+        List<String> onlineNames = new ArrayList<>();
         TreeMap<String, StreamInfo> infos = new TreeMap<>();
-        List<String> missing = new ArrayList<>();
-        for (StreamAssignment stream : shown.slice(all)) {
+        List<String> missingNames = new ArrayList<>();
+        for (StreamAssignment stream : responsePage.slice(assignments)) {
             if (api.nodes.areAllOffline(stream.group().peerSet())) {
                 infos.put(stream.name(), api.infos.offlineStream(stream));
-                missing.add(stream.name());
+                missingNames.add(stream.name());
             } else {
-                online.add(stream.name());
+                onlineNames.add(stream.name());
             }
         }
-        gatherer.gather(call.client().account(), "", online, found -> {
-            infos.putAll(found.streams());
-            missing.addAll(found.missing());
+        gatherer.gather(call.client().account(), "", onlineNames, gathered -> {
+            infos.putAll(gathered.streams());
+            missingNames.addAll(gathered.missing());
             api.respond(
                     call,
                     new ApiResponse.StreamList(
-                            api.detailsPage(shown),
+                            api.listResponsePage(responsePage),
                             List.copyOf(infos.values()),
-                            List.copyOf(missing),
+                            List.copyOf(missingNames),
                             new TreeMap<>()));
         });
     }
@@ -281,10 +282,10 @@ final class StreamApi {
     private void respondForUnknownStream(ApiCall call, String type, Page page, @Nullable RaftMember metaMember) {
         if (api.meta.isLeader()) {
             ApiError requestError = api.spec.isClustered() ? null : api.requestError(call);
-            ApiError missing = api.isEnabled(call.client().account())
+            ApiError lookupError = api.isJetStreamEnabled(call.client().account())
                     ? ApiErrors.STREAM_NOT_FOUND
                     : ApiErrors.NOT_ENABLED_FOR_ACCOUNT;
-            api.fail(call, type, requestError == null ? missing : requestError, page);
+            api.fail(call, type, requestError == null ? lookupError : requestError, page);
         } else if (api.meta.isLeaderless()) {
             api.failLater(call, type, ApiErrors.NOT_AVAILABLE, page, metaMember);
         }
@@ -303,8 +304,10 @@ final class StreamApi {
                 ? requested
                 : new ApiRequest.StreamDetails(0, false, "");
         StreamInfo info = api.infos.forInfoRequest(hosted, details, call.client());
-        int subjects = info.state().subjects().size();
-        Page page = subjects == 0 ? Page.NONE : new Page(subjects, Math.max(0, details.offset()), SUBJECTS_PAGE);
+        int subjectCount = info.state().subjects().size();
+        Page page = subjectCount == 0
+                ? Page.NONE
+                : new Page(subjectCount, Math.max(0, details.offset()), SUBJECTS_PAGE_SIZE);
         api.respond(call, new ApiResponse.Stream(type, info.withSubjectsPage(page), false, page));
     }
 
@@ -336,8 +339,8 @@ final class StreamApi {
         StepDownSelector.Successor choice = StepDownSelector.select(api, call.request(), member.view());
         if (choice instanceof StepDownSelector.Successor.Rejected failure) {
             api.fail(call, type, failure.error());
-        } else if (choice instanceof StepDownSelector.Successor.Peer chosen) {
-            boolean steppedDown = member.stepDown(chosen.peer(), api.nodes.online());
+        } else if (choice instanceof StepDownSelector.Successor.Peer successor) {
+            boolean steppedDown = member.stepDown(successor.peer(), api.nodes.online());
             if (steppedDown) {
                 api.respond(call, new ApiResponse.Success(type));
             } else {
@@ -365,7 +368,7 @@ final class StreamApi {
     private @Nullable HostedStream requireStreamLeader(
             ApiCall call, String type, String name, @Nullable ApiError requestError) {
         String account = call.client().account();
-        if (requestError != null && !api.spec.isClustered() && api.isEnabled(account)) {
+        if (requestError != null && !api.spec.isClustered() && api.isJetStreamEnabled(account)) {
             api.fail(
                     call,
                     type,
@@ -373,7 +376,7 @@ final class StreamApi {
             return null;
         }
         if (api.meta.isLeader() && api.meta.state().stream(account, name) == null) {
-            boolean enabled = api.isEnabled(account);
+            boolean enabled = api.isJetStreamEnabled(account);
             api.fail(call, type, enabled ? ApiErrors.STREAM_NOT_FOUND : ApiErrors.NOT_ENABLED_FOR_ACCOUNT);
             return null;
         }

@@ -47,7 +47,7 @@ final class SystemApi {
         }
         JetStreamInfo info = reporter.jetStream(request.options());
         if (info != null) {
-            api.runtime.reply(call.reply(), new ApiResponse.Jsz(reporter.serverInfo(), info));
+            api.runtime.reply(call.reply(), new ApiResponse.Jsz(reporter.nextServerInfo(), info));
         }
     }
 
@@ -58,7 +58,7 @@ final class SystemApi {
         }
         EventFilter filter = call.request() instanceof ApiRequest.Statsz statsz ? statsz.filter() : EventFilter.ALL;
         if (matchesFilter(filter)) {
-            api.runtime.reply(call.reply(), new ApiResponse.Statsz(reporter.serverInfo(), reporter.stats()));
+            api.runtime.reply(call.reply(), new ApiResponse.Statsz(reporter.nextServerInfo(), reporter.stats()));
         }
     }
 
@@ -70,7 +70,7 @@ final class SystemApi {
         if (call.request() instanceof ApiRequest.Malformed malformed) {
             api.runtime.reply(
                     call.reply(),
-                    new ApiResponse.SystemError(reporter.serverInfo(), false, BAD_REQUEST, malformed.error()));
+                    new ApiResponse.SystemError(reporter.nextServerInfo(), false, BAD_REQUEST, malformed.error()));
             return true;
         }
         return false;
@@ -126,16 +126,16 @@ final class SystemApi {
     /**
      * Sends the result of a monitoring request.
      *
-     * @param nullData whether an error response includes {@code "data": null}
+     * @param includeNullData whether an error response includes {@code "data": null}
      */
-    private void respond(ApiCall call, MonitorService.MonitorResult result, boolean nullData) {
+    private void respond(ApiCall call, MonitorService.MonitorResult result, boolean includeNullData) {
         if (result instanceof MonitorService.MonitorResult.Success success) {
-            api.runtime.reply(call.reply(), new ApiResponse.Monitor(reporter.serverInfo(), success.data()));
+            api.runtime.reply(call.reply(), new ApiResponse.Monitor(reporter.nextServerInfo(), success.data()));
         } else if (result instanceof MonitorService.MonitorResult.Failure failure) {
             api.runtime.reply(
                     call.reply(),
                     new ApiResponse.SystemError(
-                            reporter.serverInfo(), nullData, failure.code(), failure.description()));
+                            reporter.nextServerInfo(), includeNullData, failure.code(), failure.description()));
         }
     }
 
@@ -159,10 +159,10 @@ final class SystemApi {
         if (api.meta.isLeaderless()) {
             api.fail(call, type, ApiErrors.NOT_AVAILABLE);
         } else if (api.meta.isLeader()) {
-            ApiError level = api.apiLevelError(call);
-            if (level != null) {
-                api.fail(call, type, level);
-            } else if (api.isEnabled(call.client().account())) {
+            ApiError levelError = api.apiLevelError(call);
+            if (levelError != null) {
+                api.fail(call, type, levelError);
+            } else if (api.isJetStreamEnabled(call.client().account())) {
                 api.respond(
                         call,
                         new ApiResponse.Account(
@@ -180,17 +180,17 @@ final class SystemApi {
         if (!call.system() || meta == null || !api.meta.isLeader()) {
             return;
         }
-        ApiError level = api.apiLevelError(call);
-        ApiError malformed = level == null ? api.malformedError(call) : level;
-        if (malformed != null) {
-            api.fail(call, type, malformed);
+        ApiError levelError = api.apiLevelError(call);
+        ApiError requestError = levelError == null ? api.malformedError(call) : levelError;
+        if (requestError != null) {
+            api.fail(call, type, requestError);
             return;
         }
         StepDownSelector.Successor choice = StepDownSelector.select(api, call.request(), meta.view());
         if (choice instanceof StepDownSelector.Successor.Rejected failure) {
             api.fail(call, type, failure.error());
-        } else if (choice instanceof StepDownSelector.Successor.Peer chosen) {
-            meta.stepDown(chosen.peer(), api.nodes.online());
+        } else if (choice instanceof StepDownSelector.Successor.Peer successor) {
+            meta.stepDown(successor.peer(), api.nodes.online());
             api.respond(call, new ApiResponse.Success(type));
         }
     }
@@ -222,10 +222,10 @@ final class SystemApi {
     }
 
     private @Nullable ApiError removalError(ApiCall call) {
-        ApiError level = api.apiLevelError(call);
-        ApiError malformed = level == null ? api.malformedError(call) : level;
-        if (malformed != null) {
-            return malformed;
+        ApiError levelError = api.apiLevelError(call);
+        ApiError requestError = levelError == null ? api.malformedError(call) : levelError;
+        if (requestError != null) {
+            return requestError;
         }
         if (!(call.request() instanceof ApiRequest.ServerRemove)) {
             return ApiErrors.BAD_REQUEST;
@@ -241,8 +241,8 @@ final class SystemApi {
         int peer = request.peerId().isEmpty()
                 ? api.directory.indexOfName(request.peer())
                 : api.directory.indexOfId(request.peerId());
-        boolean known = peer >= 0 && (!request.peerId().isEmpty() || api.nodes.get(peer) != null);
-        return known && (members & (1L << peer)) != 0 ? peer : -1;
+        boolean isKnownPeer = peer >= 0 && (!request.peerId().isEmpty() || api.nodes.get(peer) != null);
+        return isKnownPeer && (members & (1L << peer)) != 0 ? peer : -1;
     }
 
     /**

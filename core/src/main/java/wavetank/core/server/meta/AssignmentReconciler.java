@@ -36,12 +36,12 @@ final class AssignmentReconciler {
 
     void reconcile() {
         for (HostedStream hosted : replicas.streams()) {
-            StreamAssignment old = hosted.assignment();
-            StreamAssignment assignment = state.stream(old.account(), old.name());
-            if (assignment == null || assignment.identity().isDifferentAsset(old.identity())) {
-                streamManager.delete(old.account(), old.name());
+            StreamAssignment hostedAssignment = hosted.assignment();
+            StreamAssignment assignment = state.stream(hostedAssignment.account(), hostedAssignment.name());
+            if (assignment == null || assignment.identity().isDifferentAsset(hostedAssignment.identity())) {
+                streamManager.delete(hostedAssignment.account(), hostedAssignment.name());
             } else if (!assignment.group().hasReplicaOn(self)) {
-                streamManager.release(old.account(), old.name(), RaftView.NO_PEER);
+                streamManager.release(hostedAssignment.account(), hostedAssignment.name(), RaftView.NO_PEER);
             }
         }
         for (StreamAssignment stream : state.streams()) {
@@ -57,12 +57,14 @@ final class AssignmentReconciler {
 
     private void reconcileConsumers(HostedStream hosted, StreamAssignment stream) {
         for (HostedConsumer consumer : List.copyOf(hosted.consumers().values())) {
-            ConsumerAssignment old = consumer.assignment();
-            ConsumerAssignment assignment = state.consumer(stream.account(), stream.name(), old.name());
-            if (assignment == null || assignment.identity().isDifferentAsset(old.identity())) {
-                streamManager.consumers().delete(stream.account(), stream.name(), old.name(), "");
+            ConsumerAssignment hostedAssignment = consumer.assignment();
+            ConsumerAssignment assignment = state.consumer(stream.account(), stream.name(), hostedAssignment.name());
+            if (assignment == null || assignment.identity().isDifferentAsset(hostedAssignment.identity())) {
+                streamManager.consumers().delete(stream.account(), stream.name(), hostedAssignment.name(), "");
             } else if (!assignment.group().hasReplicaOn(self)) {
-                streamManager.consumers().release(stream.account(), stream.name(), old.name(), RaftView.NO_PEER);
+                streamManager
+                        .consumers()
+                        .release(stream.account(), stream.name(), hostedAssignment.name(), RaftView.NO_PEER);
             }
         }
         for (ConsumerAssignment consumer : state.consumers(stream.account(), stream.name())) {

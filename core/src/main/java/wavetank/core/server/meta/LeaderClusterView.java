@@ -104,44 +104,45 @@ public final class LeaderClusterView implements ClusterView {
 
     /** Returns only the servers that the override names, in its order. The placement rules still apply to them. */
     private List<ServerView> filterByOverride(List<ServerView> servers) {
-        List<ServerView> chosen = new ArrayList<>();
+        List<ServerView> selectedServers = new ArrayList<>();
         for (int peer : override.servers()) {
             for (ServerView server : servers) {
                 if (server.peer() == peer) {
-                    chosen.add(server);
+                    selectedServers.add(server);
                 }
             }
         }
-        return chosen;
+        return selectedServers;
     }
 
     private ServerView view(int peer, Storage storage) {
         NodeInfo node = nodes.get(peer);
-        int replicated = applied().replicatedStreamsOn(peer);
-        int streams = applied().streamsOn(peer);
+        int replicatedStreamCount = applied().replicatedStreamsOn(peer);
+        int streamCount = applied().streamsOn(peer);
         if (node == null) {
-            return new ServerView(peer, nodes.nameOf(peer), "", List.of(), false, true, 0, 0, replicated, streams);
+            return new ServerView(
+                    peer, nodes.nameOf(peer), "", List.of(), false, true, 0, 0, replicatedStreamCount, streamCount);
         }
         JetStreamConfig config = node.config();
         JetStreamUsage stats = node.stats();
-        boolean reporting = config != null && stats != null;
+        boolean hasReported = config != null && stats != null;
         return new ServerView(
                 peer,
                 node.name(),
                 node.cluster(),
                 node.tags(),
-                reporting,
+                hasReported,
                 node.offline(),
-                config == null || stats == null ? 0 : available(config, stats, storage),
+                config == null || stats == null ? 0 : availableBytes(config, stats, storage),
                 stats == null ? 0 : stats.haAssets(),
-                replicated,
-                streams);
+                replicatedStreamCount,
+                streamCount);
     }
 
-    private static long available(JetStreamConfig config, JetStreamUsage stats, Storage storage) {
-        boolean file = storage == Storage.FILE;
-        long limit = file ? config.maxStorage() : config.maxMemory();
-        long used = file
+    private static long availableBytes(JetStreamConfig config, JetStreamUsage stats, Storage storage) {
+        boolean isFileStorage = storage == Storage.FILE;
+        long limit = isFileStorage ? config.maxStorage() : config.maxMemory();
+        long used = isFileStorage
                 ? Math.max(stats.reservedStorage(), stats.storage())
                 : Math.max(stats.reservedMemory(), stats.memory());
         return Math.max(0, limit - used);

@@ -44,7 +44,7 @@ public final class MetaController implements StateMachine {
     private static final long ORPHAN_CHECK_AFTER = 30 * SECOND;
 
     /** Time that a meta leader waits for the leadership transfer before it disables JetStream. */
-    private static final long TRANSFER_TIME = 2 * SECOND;
+    private static final long LEADERSHIP_TRANSFER_WAIT = 2 * SECOND;
 
     private final ServerServices server;
     private final MetaGroup meta;
@@ -231,8 +231,8 @@ public final class MetaController implements StateMachine {
      * leaderless consumer yields no response; if all peers are offline, the meta leader responds.
      */
     private void removeConsumer(MetaEntry.RemoveConsumer op) {
-        ConsumerAssignment found = state.consumer(op.account(), op.stream(), op.consumer());
-        if (found == null || !found.group().name().equals(op.group())) {
+        ConsumerAssignment assignment = state.consumer(op.account(), op.stream(), op.consumer());
+        if (assignment == null || !assignment.group().name().equals(op.group())) {
             return;
         }
         state.removeConsumer(op.account(), op.stream(), op.consumer());
@@ -240,8 +240,9 @@ public final class MetaController implements StateMachine {
             return;
         }
         HostedConsumer hosted = replicas.consumer(op.account(), op.stream(), op.consumer());
-        boolean responds =
-                hosted == null ? respondsForAbsent(found) : hosted.node().isLeader();
+        boolean responds = hosted == null
+                ? respondsForUnhostedConsumer(assignment)
+                : hosted.node().isLeader();
         streamManager.consumers().delete(op.account(), op.stream(), op.consumer(), ConsumerManager.CONSUMER_DELETED);
         if (responds) {
             server.responder()
@@ -253,7 +254,7 @@ public final class MetaController implements StateMachine {
      * Returns whether this server responds for a consumer that it does not host, because creation failed or all its
      * servers are offline.
      */
-    private boolean respondsForAbsent(ConsumerAssignment removed) {
+    private boolean respondsForUnhostedConsumer(ConsumerAssignment removed) {
         GroupAssignment group = removed.group();
         return removed.creationError() == null
                 ? meta.isLeader() && server.nodes().areAllOffline(group.peerSet())
@@ -269,14 +270,14 @@ public final class MetaController implements StateMachine {
     @Override
     public void applySnapshot(long now, RaftSnapshot snapshot) {
         MetaSnapshot received = (MetaSnapshot) snapshot.state();
-        MetaState next = new MetaState();
-        received.streams().forEach(next::put);
-        received.consumers().forEach(next::put);
-        for (StreamAssignment old : state.streams()) {
-            if (next.stream(old.account(), old.name()) == null) {
-                state.removeStream(old.account(), old.name());
+        MetaState snapshotState = new MetaState();
+        received.streams().forEach(snapshotState::put);
+        received.consumers().forEach(snapshotState::put);
+        for (StreamAssignment existing : state.streams()) {
+            if (snapshotState.stream(existing.account(), existing.name()) == null) {
+                state.removeStream(existing.account(), existing.name());
             } else {
-                removeMissingConsumers(old, next);
+                removeMissingConsumers(existing, snapshotState);
             }
         }
         received.streams().forEach(state::put);
@@ -287,10 +288,10 @@ public final class MetaController implements StateMachine {
         }
     }
 
-    private void removeMissingConsumers(StreamAssignment stream, MetaState next) {
-        for (ConsumerAssignment old : List.copyOf(state.consumers(stream.account(), stream.name()))) {
-            if (next.consumer(old.account(), old.stream(), old.name()) == null) {
-                state.removeConsumer(old.account(), old.stream(), old.name());
+    private void removeMissingConsumers(StreamAssignment stream, MetaState snapshotState) {
+        for (ConsumerAssignment existing : List.copyOf(state.consumers(stream.account(), stream.name()))) {
+            if (snapshotState.consumer(existing.account(), existing.stream(), existing.name()) == null) {
+                state.removeConsumer(existing.account(), existing.stream(), existing.name());
             }
         }
     }
@@ -402,7 +403,7 @@ public final class MetaController implements StateMachine {
             server.log(LogLevel.WARN, "JetStream initiating meta leader transfer");
             member.stepDown(RaftView.NO_PEER, server.nodes().online());
         }
-        server.env().scheduler().schedule(wasLeader ? TRANSFER_TIME : 0, () -> {
+        server.env().scheduler().schedule(wasLeader ? LEADERSHIP_TRANSFER_WAIT : 0, () -> {
             streamManager.shutdown().disable();
             closeAction.accept(member);
         });

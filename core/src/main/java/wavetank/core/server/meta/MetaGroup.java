@@ -26,7 +26,7 @@ public final class MetaGroup implements MetaProposer {
     /** Time that a new meta node has to find a leader before it is reported as leaderless. */
     private static final long LEADERLESS_GRACE = 10 * SECOND;
 
-    private static final long CURRENT_POLL_INTERVAL = 100 * MILLISECOND;
+    private static final long CATCHUP_POLL_INTERVAL = 100 * MILLISECOND;
 
     private final ServerContext env;
     private final NodeRegistry nodes;
@@ -103,7 +103,7 @@ public final class MetaGroup implements MetaProposer {
         if (node == null || policy.canTrustAssignments(node.view())) {
             action.run();
         } else {
-            env.scheduler().schedule(CURRENT_POLL_INTERVAL, () -> whenCurrent(action));
+            env.scheduler().schedule(CATCHUP_POLL_INTERVAL, () -> whenCurrent(action));
         }
     }
 
@@ -153,8 +153,8 @@ public final class MetaGroup implements MetaProposer {
 
     // ---- transitions, driven by MetaController
 
-    void attach(RaftMember started) {
-        member = started;
+    void attach(RaftMember startedMember) {
+        member = startedMember;
     }
 
     void setRecovering(boolean isRecovering) {

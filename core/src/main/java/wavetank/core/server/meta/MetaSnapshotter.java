@@ -25,10 +25,10 @@ public final class MetaSnapshotter {
     private final ServerSpec spec;
     private final MetaGroup meta;
 
-    private Instant lastTime = ApiTime.ZERO;
-    private long lastAt = -MIN_INTERVAL;
-    private long pendingEntries;
-    private long pendingSize;
+    private Instant reportedSnapshotTime = ApiTime.ZERO;
+    private long lastSnapshotAt = -MIN_INTERVAL;
+    private long entriesSinceSnapshot;
+    private long bytesSinceSnapshot;
 
     MetaSnapshotter(ServerContext env, ServerSpec spec, MetaGroup meta) {
         this.env = env;
@@ -51,21 +51,21 @@ public final class MetaSnapshotter {
     /** Returns the snapshot statistics with the current log size (NATS {@code Size}). */
     public MetaSnapshotInfo info(RaftView view) {
         long entries = view.lastIndex() - view.firstIndex() + 1;
-        long duration = lastTime.equals(ApiTime.ZERO) ? 0 : REPORTED_DURATION_NANOS;
-        return new MetaSnapshotInfo(entries, entries == 0 ? 0 : view.logBytes(), lastTime, duration);
+        long duration = reportedSnapshotTime.equals(ApiTime.ZERO) ? 0 : REPORTED_DURATION_NANOS;
+        return new MetaSnapshotInfo(entries, entries == 0 ? 0 : view.logBytes(), reportedSnapshotTime, duration);
     }
 
     /** Counts a batch that is about to be applied. */
     void onBatchCommitted(EntryBatch entries) {
-        pendingEntries++;
-        pendingSize += entries.encodedSize();
+        entriesSinceSnapshot++;
+        bytesSinceSnapshot += entries.encodedSize();
     }
 
     /** Takes a snapshot if the batch changed the membership or the log has grown large. */
     void onBatchApplied(long now, boolean membershipChanged) {
         if (membershipChanged) {
             snapshot(true);
-        } else if (pendingSize > SIZE_THRESHOLD && now - lastAt > MIN_INTERVAL) {
+        } else if (bytesSinceSnapshot > SIZE_THRESHOLD && now - lastSnapshotAt > MIN_INTERVAL) {
             snapshot(false);
         }
     }
@@ -76,7 +76,7 @@ public final class MetaSnapshotter {
         if (meta.isRecovering() || member == null || meta.hasStopped()) {
             return;
         }
-        if (!forced && (pendingEntries == 0 || !exceedsCompactionThreshold())) {
+        if (!forced && (entriesSinceSnapshot == 0 || !isCompactionDue())) {
             return;
         }
         env.scheduler().schedule(0, () -> install(member, forced));
@@ -86,11 +86,11 @@ public final class MetaSnapshotter {
      * Returns true if a threshold is exceeded or none is configured (NATS {@code meta_compact},
      * {@code meta_compact_size}).
      */
-    private boolean exceedsCompactionThreshold() {
-        boolean always = spec.metaCompact() == 0 && spec.metaCompactSize() == 0;
-        return always
-                || (spec.metaCompact() > 0 && pendingEntries > spec.metaCompact())
-                || (spec.metaCompactSize() > 0 && pendingSize > spec.metaCompactSize());
+    private boolean isCompactionDue() {
+        boolean noThreshold = spec.metaCompact() == 0 && spec.metaCompactSize() == 0;
+        return noThreshold
+                || (spec.metaCompact() > 0 && entriesSinceSnapshot > spec.metaCompact())
+                || (spec.metaCompactSize() > 0 && bytesSinceSnapshot > spec.metaCompactSize());
     }
 
     /**
@@ -103,11 +103,11 @@ public final class MetaSnapshotter {
                 || !member.snapshot(meta.state().snapshot(), forced).error().isEmpty()) {
             return;
         }
-        pendingEntries = 0;
-        pendingSize = 0;
-        lastAt = env.now();
+        entriesSinceSnapshot = 0;
+        bytesSinceSnapshot = 0;
+        lastSnapshotAt = env.now();
         if (meta.state().size() > 0) {
-            lastTime = env.clock().at(env.now());
+            reportedSnapshotTime = env.clock().at(env.now());
         }
     }
 }

@@ -60,7 +60,7 @@ final class AccountzHandler {
             return null;
         }
         boolean system = name.equals(AccountConfig.SYSTEM_ACCOUNT);
-        AccountConfig spec = status.accounts().get(name);
+        AccountConfig config = status.accounts().get(name);
         int count = subscriptionCount(name);
         return new AccountReport.Detail(
                 name,
@@ -68,7 +68,7 @@ final class AccountzHandler {
                 system,
                 false,
                 true,
-                spec != null && spec.jetStream(),
+                config != null && config.jetStream(),
                 0,
                 clientCount(name),
                 count,
@@ -110,14 +110,14 @@ final class AccountzHandler {
         }
         int limit = options.limit() <= 0 ? DEFAULT_LIMIT : options.limit();
         int offset = Math.max(0, options.offset());
-        List<ConnectionList.Subscription> listed = List.of();
+        List<ConnectionList.Subscription> allSubscriptions = List.of();
         if (options.subscriptions()) {
-            listed = SubscriptionLister.list(status, accounts, options.test());
+            allSubscriptions = SubscriptionLister.list(status, accounts, options.test());
         }
         List<ConnectionList.Subscription> page =
-                Page.at(offset, listed.size(), limit).slice(listed);
+                Page.at(offset, allSubscriptions.size(), limit).slice(allSubscriptions);
         return new SubscriptionList(
-                status.spec().id(), status.wallTime(), stats(count), listed.size(), offset, limit, page);
+                status.spec().id(), status.wallTime(), stats(count), allSubscriptions.size(), offset, limit, page);
     }
 
     MonitorData.AccountStats stats(MonitorOptions.Accstatz options) {
@@ -146,7 +146,7 @@ final class AccountzHandler {
                 name, name, clients, 0, clients, subscriptionCount(name), traffic(sent), traffic(received), 0);
     }
 
-    private static MonitorData.Traffic traffic(DataStats clients) {
-        return new MonitorData.Traffic(clients, DataStats.NONE, DataStats.NONE, DataStats.NONE);
+    private static MonitorData.Traffic traffic(DataStats clientTraffic) {
+        return new MonitorData.Traffic(clientTraffic, DataStats.NONE, DataStats.NONE, DataStats.NONE);
     }
 }

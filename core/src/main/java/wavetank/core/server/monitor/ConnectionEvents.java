@@ -38,7 +38,7 @@ public final class ConnectionEvents {
 
     public void onConnected(ClientInfo client) {
         if (hasInterest(Advisory.ClientConnect.subject(client.account()))) {
-            publish(new Advisory.ClientConnect(reporter.serverInfo(), client));
+            publish(new Advisory.ClientConnect(reporter.nextServerInfo(), client));
         }
         publishConnectionCount(client.account());
     }
@@ -46,7 +46,7 @@ public final class ConnectionEvents {
     public void onDisconnected(ClientInfo client, DataStats sent, DataStats received, String reason) {
         if (hasInterest(Advisory.ClientDisconnect.subject(client.account()))) {
             publish(new Advisory.ClientDisconnect(
-                    reporter.serverInfo(), client, status.wallTime(), sent, received, reason));
+                    reporter.nextServerInfo(), client, status.wallTime(), sent, received, reason));
         }
         publishConnectionCount(client.account());
     }
@@ -60,7 +60,7 @@ public final class ConnectionEvents {
         for (String subject : Advisory.AccountConnections.subjects(account)) {
             if (hasInterest(subject)) {
                 stat = accounts.accountStat(account);
-                publish(new Advisory.AccountConnections(subject, reporter.serverInfo(), stat));
+                publish(new Advisory.AccountConnections(subject, reporter.nextServerInfo(), stat));
             }
         }
         long generation = updateCounts.merge(account, 1L, Long::sum);
@@ -80,11 +80,11 @@ public final class ConnectionEvents {
     public void respond(Inbox reply, String account) {
         MonitorData.AccountStat stat = accounts.accountStat(account);
         if (stat.connections() > 0) {
-            Advisory advisory = new Advisory.AccountConnections(reply.subject(), reporter.serverInfo(), stat);
+            Advisory advisory = new Advisory.AccountConnections(reply.subject(), reporter.nextServerInfo(), stat);
             server.runtime()
                     .reply(
                             reply,
-                            new ApiResponse.AdvisoryEvent(server.advisories().notice(advisory)));
+                            new ApiResponse.AdvisoryEvent(server.advisories().toEvent(advisory)));
         }
     }
 

@@ -22,7 +22,7 @@ final class ConnzHandler {
     /** Close time that marks a connection as open, so that open and closed connections can be sorted in one list. */
     private static final long STILL_OPEN = -1;
 
-    private static final String LOCAL = "127.0.0.1";
+    private static final String LOOPBACK_ADDRESS = "127.0.0.1";
 
     private final ServerStatus status;
 
@@ -55,7 +55,7 @@ final class ConnzHandler {
             }
         }
         if (options.state() == CLOSED || options.state() == ALL) {
-            for (ServerSockets.ClosedClient closed : status.sockets().closed()) {
+            for (ServerSockets.ClosedClient closed : status.sockets().closedClients()) {
                 if (matches(closed.client(), options)) {
                     matching.add(closed);
                 }
@@ -103,7 +103,7 @@ final class ConnzHandler {
             case "", "cid", "start", "pending" ->
                 Comparator.comparingLong(connection -> connection.client().id());
             case "stop" ->
-                Comparator.comparingLong(ServerSockets.ClosedClient::stop).reversed();
+                Comparator.comparingLong(ServerSockets.ClosedClient::closedAt).reversed();
             case "reason" -> Comparator.comparing(ServerSockets.ClosedClient::reason);
             case "subs" -> descending(client -> client.subscriptions().size());
             case "msgs_to" -> descending(client -> client.out().msgs());
@@ -112,7 +112,7 @@ final class ConnzHandler {
             case "bytes_from" -> descending(client -> client.in().bytes());
             case "last" -> descending(ServerSockets.Client::lastActivity);
             case "idle" -> descending(client -> -client.lastActivity());
-            case "uptime" -> descending(client -> -client.since());
+            case "uptime" -> descending(client -> -client.connectedAt());
             case "rtt" -> descending(ServerSockets.Client::rttMicros);
             default -> null;
         };
@@ -125,21 +125,21 @@ final class ConnzHandler {
 
     private ConnectionList.Entry entry(ServerSockets.ClosedClient connection, MonitorOptions.Connz options) {
         ServerSockets.Client client = connection.client();
-        boolean isOpen = connection.stop() == STILL_OPEN;
-        long end = isOpen ? status.now() : connection.stop();
-        boolean listed = options.subscriptions() && !options.subscriptionsDetail();
+        boolean isOpen = connection.closedAt() == STILL_OPEN;
+        long end = isOpen ? status.now() : connection.closedAt();
+        boolean includeSubjects = options.subscriptions() && !options.subscriptionsDetail();
         return new ConnectionList.Entry(
                 client.id(),
                 "Client",
                 "nats",
-                LOCAL,
+                LOOPBACK_ADDRESS,
                 client.port(),
-                status.wallTimeAt(client.since()),
+                status.wallTimeAt(client.connectedAt()),
                 status.wallTimeAt(client.lastActivity()),
                 isOpen ? null : status.wallTimeAt(end),
                 connection.reason(),
                 client.rttMicros() * NANOS_PER_MICRO,
-                (end - client.since()) * NANOS_PER_MICRO,
+                (end - client.connectedAt()) * NANOS_PER_MICRO,
                 (end - client.lastActivity()) * NANOS_PER_MICRO,
                 0,
                 client.in().msgs(),
@@ -152,7 +152,7 @@ final class ConnzHandler {
                 client.version(),
                 options.auth() ? client.user() : "",
                 options.auth() ? client.account() : "",
-                listed ? subjects(client) : List.of(),
+                includeSubjects ? subjects(client) : List.of(),
                 options.subscriptionsDetail() ? details(client, isOpen) : List.of(),
                 options.auth() ? client.account() : "");
     }

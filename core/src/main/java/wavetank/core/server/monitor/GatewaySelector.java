@@ -22,7 +22,8 @@ public final class GatewaySelector {
     public List<ServerSockets.Peer> outbound() {
         List<ServerSockets.Peer> targets = new ArrayList<>();
         for (ServerSockets.Peer peer : remoteClusterPeers()) {
-            if (peer.index() == selectTarget(status.spec().index(), connectedIn(addresses.clusterOf(peer.index())))) {
+            if (peer.index()
+                    == selectTarget(status.spec().index(), connectedServersIn(addresses.clusterOf(peer.index())))) {
                 targets.add(peer);
             }
         }
@@ -31,7 +32,7 @@ public final class GatewaySelector {
 
     /** Returns the remote servers that have an outbound connection to this server. */
     List<ServerSockets.Peer> inbound() {
-        List<Integer> localServers = connectedIn(status.spec().cluster());
+        List<Integer> localServers = connectedServersIn(status.spec().cluster());
         localServers.add(status.spec().index());
         return remoteClusterPeers().stream()
                 .filter(peer -> selectTarget(peer.index(), localServers)
@@ -58,7 +59,7 @@ public final class GatewaySelector {
                 .toList();
     }
 
-    private List<Integer> connectedIn(String cluster) {
+    private List<Integer> connectedServersIn(String cluster) {
         List<Integer> servers = new ArrayList<>();
         for (ServerSockets.Peer peer : status.sockets().peers()) {
             if (addresses.clusterOf(peer.index()).equals(cluster)) {
@@ -73,15 +74,15 @@ public final class GatewaySelector {
      * that server is connected.
      */
     private int selectTarget(int from, List<Integer> servers) {
-        int chosen = -1;
-        long best = Long.MIN_VALUE;
+        int target = -1;
+        long highestHash = Long.MIN_VALUE;
         for (int server : servers) {
-            long draw = status.random().bits(RandomStream.GATEWAY, from, server, 0);
-            if (chosen < 0 || draw > best) {
-                chosen = server;
-                best = draw;
+            long hash = status.random().bits(RandomStream.GATEWAY, from, server, 0);
+            if (target < 0 || hash > highestHash) {
+                target = server;
+                highestHash = hash;
             }
         }
-        return chosen;
+        return target;
     }
 }

@@ -114,9 +114,9 @@ final class HealthzHandler {
     // ---- assets
 
     private HealthStatus checkAssets(MonitorOptions.Healthz options) {
-        Problem missing = findMissingAsset(options);
-        if (missing != null) {
-            return failed(options, "unavailable", NOT_FOUND, missing);
+        Problem missingAssetProblem = findMissingAsset(options);
+        if (missingAssetProblem != null) {
+            return failed(options, "unavailable", NOT_FOUND, missingAssetProblem);
         }
         List<Problem> problems = new ArrayList<>();
         for (StreamAssignment stream : selectedStreams(options)) {
@@ -144,13 +144,14 @@ final class HealthzHandler {
             return null;
         }
         String quotedStream = "\"" + stream + "\" ";
-        StreamAssignment assigned = state.stream(account, stream);
-        if (assigned == null || !assigned.group().isMember(self())) {
+        StreamAssignment streamAssignment = state.stream(account, stream);
+        if (streamAssignment == null || !streamAssignment.group().isMember(self())) {
             String error = "JetStream stream " + quotedStream + "not found on account \"" + account + "\"";
             return new Problem(Type.STREAM, account, stream, "", error);
         }
-        ConsumerAssignment requested = consumer.isEmpty() ? null : state.consumer(account, stream, consumer);
-        if (!consumer.isEmpty() && (requested == null || !requested.group().isMember(self()))) {
+        ConsumerAssignment consumerAssignment = consumer.isEmpty() ? null : state.consumer(account, stream, consumer);
+        if (!consumer.isEmpty()
+                && (consumerAssignment == null || !consumerAssignment.group().isMember(self()))) {
             String error = "JetStream consumer \"" + consumer + "\" not found for stream " + quotedStream
                     + "on account \"" + account + "\"";
             return new Problem(Type.CONSUMER, account, stream, consumer, error);
@@ -165,9 +166,10 @@ final class HealthzHandler {
     /** Returns the streams that are assigned to this server and match the options. */
     private List<StreamAssignment> selectedStreams(MonitorOptions.Healthz options) {
         MetaState state = status.assignments();
-        List<StreamAssignment> all = options.account().isEmpty() ? state.streams() : state.streams(options.account());
+        List<StreamAssignment> assignments =
+                options.account().isEmpty() ? state.streams() : state.streams(options.account());
         List<StreamAssignment> selected = new ArrayList<>();
-        for (StreamAssignment stream : all) {
+        for (StreamAssignment stream : assignments) {
             boolean matches = options.stream().isEmpty() || options.stream().equals(stream.name());
             if (matches && stream.group().isMember(self())) {
                 selected.add(stream);
@@ -230,8 +232,8 @@ final class HealthzHandler {
         if (options.stream().isEmpty() && !consumer.group().isMember(self())) {
             return null;
         }
-        HostedConsumer running = hosted.consumers().get(consumer.name());
-        if (running == null) {
+        HostedConsumer hostedConsumer = hosted.consumers().get(consumer.name());
+        if (hostedConsumer == null) {
             ApiError creationError = consumer.creationError();
             if (creationError != null) {
                 return "consumer assignment error: " + formatCreationError(creationError);
@@ -239,11 +241,11 @@ final class HealthzHandler {
             Duration age = Duration.between(consumer.created(), status.wallTime());
             return age.compareTo(CONSUMER_GRACE) < 0 ? null : "consumer not found";
         }
-        int configuredReplicas = running.node().config().numReplicas();
+        int configuredReplicas = hostedConsumer.node().config().numReplicas();
         if ((configuredReplicas == 0 ? stream.config().numReplicas() : configuredReplicas) <= 1) {
             return null;
         }
-        RaftMember member = running.node().memberOrNull();
+        RaftMember member = hostedConsumer.node().memberOrNull();
         if (member == null) {
             return "group node missing";
         }

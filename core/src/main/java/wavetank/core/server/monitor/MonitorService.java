@@ -32,7 +32,7 @@ public final class MonitorService {
     private final RaftzHandler raft;
     private final VarzHandler variables;
     private final ConnzHandler connections;
-    private final RouteGatewayHandler links;
+    private final RouteGatewayHandler routesAndGateways;
     private final AccountzHandler accounts;
 
     public MonitorService(ServerStatus status, ServerReporter reporter) {
@@ -42,7 +42,7 @@ public final class MonitorService {
         this.raft = new RaftzHandler(status);
         this.variables = new VarzHandler(status, reporter);
         this.connections = new ConnzHandler(status);
-        this.links = new RouteGatewayHandler(status);
+        this.routesAndGateways = new RouteGatewayHandler(status);
         this.accounts = new AccountzHandler(status);
     }
 
@@ -55,7 +55,7 @@ public final class MonitorService {
             JetStreamInfo info = reporter.jetStream(jsz.options());
             return info == null
                     ? errorResponse(BAD_REQUEST, "filtered response: not leader")
-                    : new ApiResponse.Jsz(reporter.serverInfo(), info);
+                    : new ApiResponse.Jsz(reporter.nextServerInfo(), info);
         }
         boolean isRaftz = request instanceof ApiRequest.Monitor monitorRequest
                 && monitorRequest.options() instanceof MonitorOptions.Raftz;
@@ -67,11 +67,11 @@ public final class MonitorService {
                 : new MonitorResult.Failure(BAD_REQUEST, "no such page");
         return result instanceof MonitorResult.Failure failure
                 ? errorResponse(failure.code(), failure.description())
-                : new ApiResponse.Monitor(reporter.serverInfo(), ((MonitorResult.Success) result).data());
+                : new ApiResponse.Monitor(reporter.nextServerInfo(), ((MonitorResult.Success) result).data());
     }
 
     private ApiResponse errorResponse(int code, String description) {
-        return new ApiResponse.SystemError(reporter.serverInfo(), true, code, description);
+        return new ApiResponse.SystemError(reporter.nextServerInfo(), true, code, description);
     }
 
     /** Returns the VARZ data. Unlike a request, this has no side effects on the server. */
@@ -95,10 +95,10 @@ public final class MonitorService {
             return error == null ? new MonitorResult.Success(connections.connections(connz)) : failed(error);
         }
         if (options instanceof MonitorOptions.Routez) {
-            return new MonitorResult.Success(links.routes());
+            return new MonitorResult.Success(routesAndGateways.routes());
         }
         if (options instanceof MonitorOptions.Gatewayz gatewayz) {
-            return new MonitorResult.Success(links.gateways(gatewayz));
+            return new MonitorResult.Success(routesAndGateways.gateways(gatewayz));
         }
         return queryOther(options);
     }
@@ -142,15 +142,15 @@ public final class MonitorService {
 
     /** Returns the data for {@code $SYS.REQ.ACCOUNT.<account>.JSZ}. */
     public MonitorResult accountJsz(String account, JszOptions options) {
-        AccountConfig spec = status.accounts().get(account);
+        AccountConfig config = status.accounts().get(account);
         if (status.metaNode() == null) {
             return failed("jetstream not enabled");
         }
         if (!accounts.hasAccount(account)) {
             return failed("account \"" + account + "\" not found");
         }
-        return spec != null && spec.jetStream()
-                ? new MonitorResult.Success(new MonitorData.JetStreamAccount(reporter.account(spec, options)))
+        return config != null && config.jetStream()
+                ? new MonitorResult.Success(new MonitorData.JetStreamAccount(reporter.account(config, options)))
                 : failed("account \"" + account + "\" not jetstream enabled");
     }
 

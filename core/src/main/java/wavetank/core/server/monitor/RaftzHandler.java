@@ -70,7 +70,7 @@ final class RaftzHandler {
      * each step.
      */
     private RaftGroups.Group group(RaftView view) {
-        long replayed = view.hadLeader() ? 0 : view.commit(); // entries recovered from disk count as applied
+        long recoveredIndex = view.hadLeader() ? 0 : view.commit(); // entries recovered from disk count as applied
         return new RaftGroups.Group(
                 status.directory().id(view.self()),
                 view.role().name(),
@@ -81,7 +81,7 @@ final class RaftzHandler {
                 false,
                 0,
                 view.commit(),
-                Math.max(replayed, view.applied()),
+                Math.max(recoveredIndex, view.applied()),
                 view.isCatchingUp(),
                 id(view.leader()),
                 view.isLeader() ? status.wallTimeAt(view.leaderSince()) : null,
@@ -95,7 +95,7 @@ final class RaftzHandler {
                 0,
                 0,
                 0,
-                (int) Math.max(0, view.commit() - Math.max(replayed, view.processed())),
+                (int) Math.max(0, view.commit() - Math.max(recoveredIndex, view.processed())),
                 walState(view),
                 peers(view));
     }

@@ -19,7 +19,7 @@ import wavetank.core.server.env.ServerSockets;
  * have. Traffic is not counted.
  */
 final class RouteGatewayHandler {
-    private static final String LOCAL = "127.0.0.1";
+    private static final String LOOPBACK_ADDRESS = "127.0.0.1";
     private static final int FIRST_EPHEMERAL_PORT = 40_000;
 
     /** The interest mode of every gateway account since NATS 2.9. */
@@ -63,19 +63,19 @@ final class RouteGatewayHandler {
      */
     private RouteList.Route route(ServerSockets.Peer peer, int rid, String account) {
         boolean solicited = status.spec().index() < peer.index();
-        int subscriptions = account.isEmpty() ? 0 : subscriptions(peer.index());
+        int subscriptions = account.isEmpty() ? 0 : advertisedSubscriptionCount(peer.index());
         return new RouteList.Route(
                 rid,
                 peer.id(),
                 status.directory().name(peer.index()),
                 true,
                 true,
-                LOCAL,
+                LOOPBACK_ADDRESS,
                 solicited ? AddressResolver.CLUSTER_PORT : FIRST_EPHEMERAL_PORT + rid,
-                status.wallTimeAt(peer.since()),
+                status.wallTimeAt(peer.connectedAt()),
                 status.wallTime(),
                 peer.rttMicros() * NANOS_PER_MICRO,
-                (status.now() - peer.since()) * NANOS_PER_MICRO,
+                (status.now() - peer.connectedAt()) * NANOS_PER_MICRO,
                 0,
                 0,
                 0,
@@ -90,10 +90,10 @@ final class RouteGatewayHandler {
     }
 
     /** Returns the number of system account subscriptions that a peer has advertised. */
-    private int subscriptions(int peer) {
-        SubscriptionCounter count = new SubscriptionCounter(status);
+    private int advertisedSubscriptionCount(int peer) {
+        SubscriptionCounter counter = new SubscriptionCounter(status);
         RaftView meta = status.metaNode();
-        return count.forServer(peer)
+        return counter.forServer(peer)
                 + (meta != null && meta.leader() == peer ? SubscriptionCounter.PER_META_LEADER : 0);
     }
 
@@ -135,14 +135,14 @@ final class RouteGatewayHandler {
                 cid,
                 "Gateway",
                 "",
-                LOCAL,
+                LOOPBACK_ADDRESS,
                 outbound ? AddressResolver.GATEWAY_PORT : FIRST_EPHEMERAL_PORT + cid,
-                status.wallTimeAt(peer.since()),
+                status.wallTimeAt(peer.connectedAt()),
                 status.wallTime(),
                 null,
                 "",
                 peer.rttMicros() * NANOS_PER_MICRO,
-                (status.now() - peer.since()) * NANOS_PER_MICRO,
+                (status.now() - peer.connectedAt()) * NANOS_PER_MICRO,
                 0,
                 0,
                 0,

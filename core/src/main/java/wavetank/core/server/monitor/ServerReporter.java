@@ -76,7 +76,7 @@ public final class ServerReporter {
     // ---- identity and configuration
 
     /** Returns the {@code server} field for a system message, and advances the sequence number in it. */
-    public ServerInfo serverInfo() {
+    public ServerInfo nextServerInfo() {
         ServerSpec spec = status.spec();
         return new ServerInfo(
                 spec.name(),
@@ -92,12 +92,12 @@ public final class ServerReporter {
                 status.wallTime());
     }
 
-    public JetStreamConfig config(boolean withDirectory) {
+    public JetStreamConfig config(boolean includeStoreDirectory) {
         ServerSpec spec = status.spec();
         return new JetStreamConfig(
                 spec.maxMemory(),
                 spec.maxStorage(),
-                withDirectory ? "/data/" + spec.name() + "/jetstream" : "",
+                includeStoreDirectory ? "/data/" + spec.name() + "/jetstream" : "",
                 spec.syncIntervalNanos(),
                 spec.syncAlways(),
                 spec.domain(),
@@ -112,12 +112,12 @@ public final class ServerReporter {
                 usage.localBytes(Storage.FILE),
                 status.reservedBytes(Storage.MEMORY),
                 status.reservedBytes(Storage.FILE),
-                enabledAccounts(),
+                enabledAccountCount(),
                 status.spec().isClustered() ? status.raftNodeCount() : 0,
                 status.apiStats());
     }
 
-    private int enabledAccounts() {
+    private int enabledAccountCount() {
         int enabled = 0;
         for (AccountConfig account : status.accounts().values()) {
             enabled += account.jetStream() ? 1 : 0;
@@ -163,7 +163,7 @@ public final class ServerReporter {
         int consumers = onDisk.consumers();
         int consumerLeaders = onDisk.consumers();
         long messages = onDisk.messages();
-        long bytes = onDisk.bytes();
+        long bytes = onDisk.bytesByAccount();
         for (HostedStream stream : status.streams()) {
             streams++;
             streamLeaders += stream.node().isLeader() ? 1 : 0;
@@ -189,7 +189,7 @@ public final class ServerReporter {
                 bytes,
                 metaCluster(meta, false),
                 accountDetails(options),
-                enabledAccounts());
+                enabledAccountCount());
     }
 
     JetStreamLimits limits() {
@@ -225,14 +225,14 @@ public final class ServerReporter {
     }
 
     private List<AccountDetail> accountDetails(JszOptions options) {
-        boolean accounts = options.accounts() || options.streams() || options.consumers();
+        boolean includeAccounts = options.accounts() || options.streams() || options.consumers();
         List<AccountDetail> details = new ArrayList<>();
         if (!options.account().isEmpty()) {
             AccountConfig account = status.accounts().get(options.account());
             if (account != null && account.jetStream()) {
                 details.add(account(account, options));
             }
-        } else if (accounts) {
+        } else if (includeAccounts) {
             for (AccountConfig account : status.accounts().values()) {
                 if (account.jetStream()) {
                     details.add(account(account, options));
@@ -245,7 +245,7 @@ public final class ServerReporter {
     }
 
     AccountDetail account(AccountConfig account, JszOptions options) {
-        JetStreamUsage used = new JetStreamUsage(
+        JetStreamUsage accountUsage = new JetStreamUsage(
                 usage.accountBytes(account.name(), Storage.MEMORY),
                 usage.accountBytes(account.name(), Storage.FILE),
                 account.limits().maxMemory(),
@@ -253,8 +253,9 @@ public final class ServerReporter {
                 0,
                 0,
                 usage.apiStats(account.name(), 0));
-        boolean streams = options.streams() || options.consumers();
-        return new AccountDetail(account.name(), account.name(), used, streams ? streams(account, options) : null);
+        boolean includeStreams = options.streams() || options.consumers();
+        return new AccountDetail(
+                account.name(), account.name(), accountUsage, includeStreams ? streams(account, options) : null);
     }
 
     private List<StreamDetail> streams(AccountConfig account, JszOptions options) {
@@ -271,7 +272,7 @@ public final class ServerReporter {
     private StreamDetail stream(HostedStream hosted, JszOptions options) {
         StreamAssignment assignment = hosted.assignment();
         boolean isClustered = status.spec().isClustered();
-        boolean raft = options.raft() && isClustered;
+        boolean includeRaft = options.raft() && isClustered;
         List<ConsumerInfo> consumers = new ArrayList<>();
         List<ConsumerRaftGroup> groups = new ArrayList<>();
         for (HostedConsumer consumer : hosted.consumers().values()) {
@@ -290,8 +291,8 @@ public final class ServerReporter {
                 options.consumers() ? List.copyOf(consumers) : null,
                 hosted.mirrorInfo(),
                 hosted.sourceInfos(),
-                raft ? assignment.group().name() : "",
-                raft && options.consumers() ? List.copyOf(groups) : List.of());
+                includeRaft ? assignment.group().name() : "",
+                includeRaft && options.consumers() ? List.copyOf(groups) : List.of());
     }
 
     private static ConsumerRaftGroup raftGroup(ConsumerAssignment consumer) {
@@ -313,7 +314,7 @@ public final class ServerReporter {
                 0,
                 sockets.clients().size(),
                 sockets.totalConnections(),
-                activeAccounts(),
+                activeAccountCount(),
                 new SubscriptionCounter(status).total(),
                 sent,
                 sent,
@@ -330,7 +331,7 @@ public final class ServerReporter {
     }
 
     /** Counts the system account and the accounts with a stream on this server. */
-    private int activeAccounts() {
+    private int activeAccountCount() {
         Set<String> accounts = new HashSet<>();
         for (HostedStream hosted : status.streams()) {
             accounts.add(hosted.assignment().account());
@@ -393,8 +394,8 @@ public final class ServerReporter {
 
     /** Returns the data for {@code $JS.API.INFO}. */
     public AccountInfo accountInfo(String account) {
-        AccountConfig spec = status.accounts().get(account);
-        AccountLimits limits = spec == null ? AccountLimits.UNLIMITED : spec.limits();
+        AccountConfig config = status.accounts().get(account);
+        AccountLimits limits = config == null ? AccountLimits.UNLIMITED : config.limits();
         int consumers = 0;
         Map<Storage, Long> reserved = new EnumMap<>(Storage.class);
         List<StreamAssignment> streams = status.assignments().streams(account);

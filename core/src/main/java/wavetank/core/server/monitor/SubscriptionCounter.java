@@ -95,8 +95,9 @@ final class SubscriptionCounter {
         MetaState state = status.assignments();
         int sum = PER_SERVER + PER_RAFT_NODE;
         for (StreamAssignment stream : state.streams()) {
-            boolean member = stream.group().isReplicated() && stream.group().isMember(peer);
-            sum += member ? PER_RAFT_NODE + 1 : 0;
+            boolean isReplicatedMember =
+                    stream.group().isReplicated() && stream.group().isMember(peer);
+            sum += isReplicatedMember ? PER_RAFT_NODE + 1 : 0;
             for (ConsumerAssignment consumer : state.consumers(stream.account(), stream.name())) {
                 sum += consumer.group().isReplicated() && consumer.group().isMember(peer) ? PER_RAFT_NODE : 0;
             }
@@ -136,10 +137,10 @@ final class SubscriptionCounter {
         for (StreamAssignment stream : state.streams(account)) {
             if (stream.group().cluster().equals(status.spec().cluster())) {
                 StreamConfig config = stream.config();
-                int direct = (config.allowDirect() ? PER_DIRECT_REPLICA : 0)
+                int directGetsPerReplica = (config.allowDirect() ? PER_DIRECT_REPLICA : 0)
                         + (config.mirrorDirect() ? PER_DIRECT_REPLICA : 0);
                 sum += config.subjects().size()
-                        + direct * stream.group().peers().size();
+                        + directGetsPerReplica * stream.group().peers().size();
                 for (ConsumerAssignment consumer : state.consumers(account, stream.name())) {
                     sum += count(consumer.config());
                 }

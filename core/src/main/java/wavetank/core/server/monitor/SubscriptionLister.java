@@ -90,7 +90,7 @@ final class SubscriptionLister {
         }
     }
 
-    private void add(String account, ServerSockets.Subscription subscription, long connection) {
+    private void add(String account, ServerSockets.Subscription subscription, long connectionId) {
         if (testSubject.isEmpty() || Subjects.matches(subscription.subject(), testSubject)) {
             result.add(new ConnectionList.Subscription(
                     account,
@@ -100,7 +100,7 @@ final class SubscriptionLister {
                     subscription.sid(),
                     subscription.msgs(),
                     subscription.max(),
-                    connection));
+                    connectionId));
         }
     }
 }

@@ -72,8 +72,8 @@ public final class AccountUsageTracker {
 
     private SortedMap<String, Long> bytesByAccount(Storage storage) {
         return storage == Storage.FILE && isAwaitingAssignments()
-                ? server.disk().bytes()
-                : replicas.bytes(storage);
+                ? server.disk().bytesByAccount()
+                : replicas.bytesByAccount(storage);
     }
 
     private boolean isAwaitingAssignments() {

@@ -116,15 +116,15 @@ public final class AssetInfoFactory {
      * Returns the stream and its mirrors, those in the client's cluster first, or an empty list if it has no mirrors.
      */
     private List<StreamAlternate> alternates(StreamAssignment stream, ClientInfo client) {
-        List<StreamAssignment> all = meta.mirrorsOf(stream.account(), stream.name());
-        if (all.isEmpty()) {
+        List<StreamAssignment> streamAndMirrors = meta.mirrorsOf(stream.account(), stream.name());
+        if (streamAndMirrors.isEmpty()) {
             return List.of();
         }
-        all.add(stream);
-        all.sort(Comparator.comparing(StreamAssignment::name));
+        streamAndMirrors.add(stream);
+        streamAndMirrors.sort(Comparator.comparing(StreamAssignment::name));
         List<StreamAlternate> local = new ArrayList<>();
         List<StreamAlternate> remote = new ArrayList<>();
-        for (StreamAssignment candidate : all) {
+        for (StreamAssignment candidate : streamAndMirrors) {
             String cluster = candidate.group().cluster();
             (cluster.equals(client.cluster()) ? local : remote).add(new StreamAlternate(candidate.name(), "", cluster));
         }

@@ -128,23 +128,26 @@ public final class ConsumerManager implements ConsumerListener {
         }
     }
 
-    private void update(HostedStream stream, HostedConsumer hosted, ConsumerAssignment next, boolean recovering) {
-        GroupAssignment before = hosted.assignment.group();
-        GroupAssignment after = next.group();
-        hosted.assignment = next;
-        hosted.announced = !isAnnouncedAgain(before, after) && (hosted.announced || hosted.responded);
-        hosted.responded = recovering || next.reply().isNone() || (hosted.responded && !hosted.node.isLeader());
-        stream.files.open(next);
-        if (hosted.node.update(next.config())) {
+    private void update(
+            HostedStream stream, HostedConsumer hosted, ConsumerAssignment newAssignment, boolean recovering) {
+        GroupAssignment oldGroup = hosted.assignment.group();
+        GroupAssignment newGroup = newAssignment.group();
+        hosted.assignment = newAssignment;
+        hosted.createAdvisoryDone =
+                !repeatsCreateAdvisory(oldGroup, newGroup) && (hosted.createAdvisoryDone || hosted.responded);
+        hosted.responded =
+                recovering || newAssignment.reply().isNone() || (hosted.responded && !hosted.node.isLeader());
+        stream.files.open(newAssignment);
+        if (hosted.node.update(newAssignment.config())) {
             retention.onInterestLost(stream);
         }
         RaftMember member = hosted.node.memberOrNull();
         boolean wasUnreplicated = member == null;
-        if (member != null && !before.name().equals(after.name())) {
+        if (member != null && !oldGroup.name().equals(newGroup.name())) {
             member.delete();
             member = null;
         }
-        if (!after.isReplicated()) {
+        if (!newGroup.isReplicated()) {
             if (member != null) {
                 member.delete();
             }
@@ -153,20 +156,20 @@ public final class ConsumerManager implements ConsumerListener {
             }
         } else if (member == null) {
             hosted.sendStateWhenLeader = true;
-            hosted.node.attach(raftNodes.start(after, recovering, hosted.node));
+            hosted.node.attach(raftNodes.start(newGroup, recovering, hosted.node));
         } else {
-            if (member.view().desiredPeers() != after.peerSet()) {
-                member.updateKnownPeers(after.peerSet());
-                member.proposeKnownPeers(after.peerSet());
+            if (member.view().desiredPeers() != newGroup.peerSet()) {
+                member.updateKnownPeers(newGroup.peerSet());
+                member.proposeKnownPeers(newGroup.peerSet());
             }
-            if (after.peers().size() > before.peers().size() && hosted.node.isLeader()) {
+            if (newGroup.peers().size() > oldGroup.peers().size() && hosted.node.isLeader()) {
                 hosted.node.sendSnapshot();
             }
         }
         if (hosted.node.isLeader()) {
             respond(hosted);
             migration.schedule(hosted);
-            sources.announce(hosted);
+            sources.notifyDownstream(hosted);
         }
     }
 
@@ -174,8 +177,8 @@ public final class ConsumerManager implements ConsumerListener {
      * Returns whether an update publishes a create advisory again, which is the case for an unreplicated consumer in a
      * cluster (NATS {@code clearResponded}).
      */
-    private boolean isAnnouncedAgain(GroupAssignment before, GroupAssignment after) {
-        return server.spec().isClustered() && !before.isReplicated() && !after.isReplicated();
+    private boolean repeatsCreateAdvisory(GroupAssignment oldGroup, GroupAssignment newGroup) {
+        return server.spec().isClustered() && !oldGroup.isReplicated() && !newGroup.isReplicated();
     }
 
     private void respond(HostedConsumer hosted) {
@@ -187,8 +190,8 @@ public final class ConsumerManager implements ConsumerListener {
                                 hosted.assignment.account(),
                                 reply,
                                 new ApiResponse.Consumer("consumer_create_response", infos.newConsumer(hosted)));
-                if (!hosted.announced) {
-                    hosted.announced = true;
+                if (!hosted.createAdvisoryDone) {
+                    hosted.createAdvisoryDone = true;
                     publishAdvisory(hosted, Advisory.ActionType.CREATE);
                     hosted.node.notifyIfPaused();
                 }
@@ -208,13 +211,13 @@ public final class ConsumerManager implements ConsumerListener {
      * @param status description sent to waiting pull requests, or empty to send none
      */
     public void delete(String account, String stream, String consumer, String status) {
-        HostedStream hosted = replicas.stream(account, stream);
-        HostedConsumer found = hosted == null ? null : hosted.consumers.get(consumer);
-        if (hosted != null && found != null) {
-            remove(hosted, found, RaftView.NO_PEER, status);
-            retention.onInterestLost(hosted);
-        } else if (hosted != null && hosted.files.remove(consumer)) {
-            retention.onInterestLost(hosted);
+        HostedStream hostedStream = replicas.stream(account, stream);
+        HostedConsumer hostedConsumer = hostedStream == null ? null : hostedStream.consumers.get(consumer);
+        if (hostedStream != null && hostedConsumer != null) {
+            remove(hostedStream, hostedConsumer, RaftView.NO_PEER, status);
+            retention.onInterestLost(hostedStream);
+        } else if (hostedStream != null && hostedStream.files.remove(consumer)) {
+            retention.onInterestLost(hostedStream);
         }
     }
 
@@ -224,10 +227,10 @@ public final class ConsumerManager implements ConsumerListener {
      * @param preferred peer to transfer leadership to
      */
     public void release(String account, String stream, String consumer, int preferred) {
-        HostedStream hosted = replicas.stream(account, stream);
-        HostedConsumer found = hosted == null ? null : hosted.consumers.get(consumer);
-        if (hosted != null && found != null) {
-            remove(hosted, found, preferred, "");
+        HostedStream hostedStream = replicas.stream(account, stream);
+        HostedConsumer hostedConsumer = hostedStream == null ? null : hostedStream.consumers.get(consumer);
+        if (hostedStream != null && hostedConsumer != null) {
+            remove(hostedStream, hostedConsumer, preferred, "");
         }
     }
 
@@ -257,17 +260,17 @@ public final class ConsumerManager implements ConsumerListener {
     // ---- replica events
 
     @Override
-    public void onLeaderChanged(ConsumerNode node, boolean leader) {
+    public void onLeaderChanged(ConsumerNode node, boolean isLeader) {
         HostedConsumer hosted = replicas.consumer(node.account(), node.stream(), node.name());
         if (hosted == null) {
             return;
         }
         RaftMember member = node.memberOrNull();
-        if (!leader) {
+        if (!isLeader) {
             if (member != null && member.view().leader() != RaftView.NO_PEER) {
                 hosted.responded = true;
             }
-            quorumReporter.check(
+            quorumReporter.reportIfQuorumLost(
                     member,
                     "consumer '" + node.account() + " > " + node.stream() + " > " + node.name()
                             + "' has NO quorum, stalled.",
@@ -292,7 +295,7 @@ public final class ConsumerManager implements ConsumerListener {
         }
         respond(hosted);
         migration.schedule(hosted);
-        sources.announce(hosted);
+        sources.notifyDownstream(hosted);
     }
 
     @Override
@@ -338,7 +341,7 @@ public final class ConsumerManager implements ConsumerListener {
     }
 
     @Override
-    public void onAckSampled(ConsumerNode node, Acknowledgment ack, long micros) {
+    public void onAckSampled(ConsumerNode node, Acknowledgment ack, long ackDelayMicros) {
         publishAdvisory(
                 node,
                 new Advisory.ConsumerAck(
@@ -346,7 +349,7 @@ public final class ConsumerManager implements ConsumerListener {
                         node.name(),
                         ack.consumerSeq(),
                         ack.streamSeq(),
-                        micros * Micros.NANOS_PER_MICRO,
+                        ackDelayMicros * Micros.NANOS_PER_MICRO,
                         ack.deliveries(),
                         ""));
     }

@@ -17,7 +17,7 @@ import wavetank.core.stream.DirectGetHandler;
  * {@code startDirectAccessMonitoring}).
  */
 public final class DirectGetService {
-    private static final long PERIOD = 2 * SECOND;
+    private static final long CHECK_INTERVAL = 2 * SECOND;
     private static final int MIN_APPLIED_PERCENT = 90;
     private static final int PERCENT = 100;
 
@@ -70,11 +70,11 @@ public final class DirectGetService {
             stream.servesDirectGets = true;
         } else if (!stream.servesDirectGets && !stream.directCheckScheduled) {
             stream.directCheckScheduled = true;
-            server.env().scheduler().schedule(PERIOD, () -> check(stream));
+            server.env().scheduler().schedule(CHECK_INTERVAL, () -> enableIfUpToDate(stream));
         }
     }
 
-    private void check(HostedStream stream) {
+    private void enableIfUpToDate(HostedStream stream) {
         stream.directCheckScheduled = false;
         boolean isHosted = replicas.contains(stream);
         if (isHosted && isCurrent(stream, stream.node.memberOrNull())) {
@@ -110,24 +110,24 @@ public final class DirectGetService {
         if (serving.isEmpty()) {
             return;
         }
-        HostedStream hosted = serving.get(choose(serving.size()));
-        DirectGetHandler get = new DirectGetHandler(
+        HostedStream hosted = serving.get(randomReplicaIndex(serving.size()));
+        DirectGetHandler handler = new DirectGetHandler(
                 hosted.assignment.name(), hosted.node.store(), server.env().clock(), message -> server.env()
                         .outbox()
                         .deliver(call.reply(), message));
         hosted.node.read(() -> {
             if (subject.isEmpty()) {
-                get.handle(call.request());
+                handler.handle(call.request());
             } else {
-                get.handle(subject, call.request());
+                handler.handle(subject, call.request());
             }
         });
     }
 
     /** Picks one replica at random, because the replicas of a stream and its mirrors form one queue group. */
-    private int choose(int size) {
-        return size == 1
+    private int randomReplicaIndex(int replicaCount) {
+        return replicaCount == 1
                 ? 0
-                : (int) server.env().random().below(size, RandomStream.QUEUE, server.self(), drawCount++, 2);
+                : (int) server.env().random().below(replicaCount, RandomStream.QUEUE, server.self(), drawCount++, 2);
     }
 }

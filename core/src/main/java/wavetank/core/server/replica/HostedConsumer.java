@@ -15,11 +15,12 @@ public final class HostedConsumer {
 
     /** Whether the create or update request has been responded to, by this server or another. */
     boolean responded;
+
     boolean sendStateWhenLeader;
     boolean migrationScheduled;
 
     /** Whether the creation advisory has been published or is no longer due. */
-    boolean announced;
+    boolean createAdvisoryDone;
 
     HostedConsumer(
             ConsumerAssignment assignment, ConsumerNode node, @Nullable SourceOutbox sourceOutbox, boolean responded) {
@@ -27,7 +28,7 @@ public final class HostedConsumer {
         this.node = node;
         this.sourceOutbox = sourceOutbox;
         this.responded = responded;
-        this.announced = responded;
+        this.createAdvisoryDone = responded;
     }
 
     public ConsumerAssignment assignment() {

@@ -52,6 +52,7 @@ public final class HostedStream implements NameIndex.Item {
 
     /** Whether a {@link MigrationDriver} tick is scheduled. */
     boolean migrationScheduled;
+
     boolean interestCheckScheduled;
 
     /** Whether this replica serves direct gets even when it is not the leader. */

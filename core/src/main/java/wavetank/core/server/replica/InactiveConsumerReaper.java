@@ -64,7 +64,7 @@ final class InactiveConsumerReaper {
                 "Consumer assignment for '" + assignment.account() + " > " + assignment.stream() + " > "
                         + assignment.name() + "' not cleaned up, retrying");
         proposeRemoval(assignment);
-        long next = delay < RETRY_MAX ? 2 * delay : delay;
-        env.scheduler().schedule(next, () -> retryIfPresent(consumer, next));
+        long nextDelay = delay < RETRY_MAX ? 2 * delay : delay;
+        env.scheduler().schedule(nextDelay, () -> retryIfPresent(consumer, nextDelay));
     }
 }

@@ -84,29 +84,30 @@ final class MigrationDriver {
 
     private void move(HostedStream stream, RaftMember member) {
         StreamAssignment assignment = stream.assignment;
-        List<Integer> target = target(assignment.group(), assignment.config().numReplicas());
-        if (target.contains(server.self())) {
-            if (!hasConsumerOutside(assignment, target)) {
+        List<Integer> targetPeers =
+                targetPeers(assignment.group(), assignment.config().numReplicas());
+        if (targetPeers.contains(server.self())) {
+            if (!hasConsumerOutside(assignment, targetPeers)) {
                 GroupAssignment group =
-                        withTargetPeers(assignment.group(), target).withPreferred(server.self());
+                        withTargetPeers(assignment.group(), targetPeers).withPreferred(server.self());
                 meta.forward(policy.finishMove(member, assignment, group));
             }
         } else {
-            int successor = findSuccessor(member.view(), target, peer -> stream.node.catchupLag(peer) == 0);
+            int successor = findSuccessor(member.view(), targetPeers, peer -> stream.node.catchupLag(peer) == 0);
             if (successor != RaftView.NO_PEER) {
                 logTransfer(member);
-                policy.beforeLeadershipTransfer(member, target);
+                policy.beforeLeadershipTransfer(member, targetPeers);
                 member.stepDown(successor, server.nodes().online());
             }
         }
     }
 
     /** Returns whether any consumer of the stream still has a replica outside the target peers. */
-    private boolean hasConsumerOutside(StreamAssignment stream, List<Integer> target) {
+    private boolean hasConsumerOutside(StreamAssignment stream, List<Integer> targetPeers) {
 
         for (ConsumerAssignment consumer : meta.state().consumers(stream.account(), stream.name())) {
-            if (!target.containsAll(consumer.group().peers())
-                    || !target.containsAll(consumer.group().leaving())) {
+            if (!targetPeers.containsAll(consumer.group().peers())
+                    || !targetPeers.containsAll(consumer.group().leaving())) {
                 return true;
             }
         }
@@ -114,8 +115,8 @@ final class MigrationDriver {
     }
 
     /** Returns the group reduced to its target peers, in this server's cluster. */
-    private GroupAssignment withTargetPeers(GroupAssignment group, List<Integer> target) {
-        return group.withPeers(target).withCluster(server.spec().cluster());
+    private GroupAssignment withTargetPeers(GroupAssignment group, List<Integer> targetPeers) {
+        return group.withPeers(targetPeers).withCluster(server.spec().cluster());
     }
 
     /** Proposes the end of a handoff once the group's committed Raft membership equals the assigned peers. */
@@ -144,11 +145,11 @@ final class MigrationDriver {
     }
 
     private void move(ConsumerAssignment assignment, RaftMember member) {
-        List<Integer> target = target(assignment.group(), replicaCount(assignment));
-        if (target.contains(server.self())) {
-            meta.forward(policy.finishMove(member, assignment, withTargetPeers(assignment.group(), target)));
+        List<Integer> targetPeers = targetPeers(assignment.group(), replicaCount(assignment));
+        if (targetPeers.contains(server.self())) {
+            meta.forward(policy.finishMove(member, assignment, withTargetPeers(assignment.group(), targetPeers)));
         } else {
-            int successor = findSuccessor(member.view(), target, peer -> true);
+            int successor = findSuccessor(member.view(), targetPeers, peer -> true);
             if (successor != RaftView.NO_PEER) {
                 logTransfer(member);
                 member.stepDown(successor, server.nodes().online());
@@ -160,23 +161,23 @@ final class MigrationDriver {
      * Returns the first target peer that is up to date, or {@link RaftView#NO_PEER} until a majority of the target
      * peers is up to date.
      */
-    private int findSuccessor(RaftView view, List<Integer> target, IntPredicate isCaughtUp) {
-        int first = RaftView.NO_PEER;
-        int current = 0;
-        for (int peer : target) {
+    private int findSuccessor(RaftView view, List<Integer> targetPeers, IntPredicate isCaughtUp) {
+        int firstUpToDatePeer = RaftView.NO_PEER;
+        int upToDateCount = 0;
+        for (int peer : targetPeers) {
             if (view.isPeerCurrent(peer, server.env().now()) && isCaughtUp.test(peer)) {
-                current++;
-                first = first == RaftView.NO_PEER ? peer : first;
+                upToDateCount++;
+                firstUpToDatePeer = firstUpToDatePeer == RaftView.NO_PEER ? peer : firstUpToDatePeer;
             }
         }
-        return current > target.size() / 2 ? first : RaftView.NO_PEER;
+        return upToDateCount > targetPeers.size() / 2 ? firstUpToDatePeer : RaftView.NO_PEER;
     }
 
     private void logTransfer(RaftMember member) {
         server.log(LogLevel.INFO, "Transfer of leader of group '" + member.group() + "'");
     }
 
-    private static List<Integer> target(GroupAssignment group, int replicaCount) {
+    private static List<Integer> targetPeers(GroupAssignment group, int replicaCount) {
         List<Integer> peers = group.peers();
         return peers.subList(peers.size() - replicaCount, peers.size());
     }

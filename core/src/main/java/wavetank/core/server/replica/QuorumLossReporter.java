@@ -32,8 +32,11 @@ final class QuorumLossReporter {
         lastWarnedAt.defaultReturnValue(-WARNING_INTERVAL);
     }
 
-    /** Logs {@code warning} and runs {@code advisory} if the node has no quorum and no warning was logged recently. */
-    void check(@Nullable RaftMember member, String warning, Runnable advisory) {
+    /**
+     * Logs {@code warning} and runs {@code publishAdvisory} if the node has no quorum and no warning was logged
+     * recently.
+     */
+    void reportIfQuorumLost(@Nullable RaftMember member, String warning, Runnable publishAdvisory) {
         if (member == null) {
             return;
         }
@@ -43,7 +46,7 @@ final class QuorumLossReporter {
         if (!suppressed && !member.view().hasQuorum(now)) {
             lastWarnedAt.put(member.group(), now);
             runtime.log(LogLevel.WARN, "JetStream cluster " + warning);
-            advisory.run();
+            publishAdvisory.run();
         }
     }
 }

@@ -29,8 +29,8 @@ public final class ReplicaRegistry {
     /** Mirrors by the key of their upstream stream, then by name. */
     private final SortedMap<String, SortedMap<String, HostedStream>> mirrors = new TreeMap<>();
 
-    private final SortedMap<String, StorageUsage> memory = new TreeMap<>();
-    private final SortedMap<String, StorageUsage> files = new TreeMap<>();
+    private final SortedMap<String, StorageUsage> memoryUsage = new TreeMap<>();
+    private final SortedMap<String, StorageUsage> fileUsage = new TreeMap<>();
 
     /** Sum of the streams' {@code max_bytes} limits, by storage type. */
     private final Map<Storage, Long> reserved = new EnumMap<>(Storage.class);
@@ -67,15 +67,15 @@ public final class ReplicaRegistry {
 
     /** Returns the local mirrors of a stream in the same account, sorted by name. */
     Collection<HostedStream> mirrorsOf(String account, String stream) {
-        SortedMap<String, HostedStream> found = mirrors.get(ServerDisk.key(account, stream));
-        return found == null ? List.of() : found.values();
+        SortedMap<String, HostedStream> mirrorsByName = mirrors.get(ServerDisk.key(account, stream));
+        return mirrorsByName == null ? List.of() : mirrorsByName.values();
     }
 
     /** Returns a snapshot of all stream replicas, sorted by account and name. */
     public List<HostedStream> streams() {
-        List<HostedStream> all = new ArrayList<>();
-        accounts.values().forEach(streams -> all.addAll(streams.sorted()));
-        return all;
+        List<HostedStream> allStreams = new ArrayList<>();
+        accounts.values().forEach(streams -> allStreams.addAll(streams.sorted()));
+        return allStreams;
     }
 
     /** Registers a replica, and charges the bytes that it stores to {@code quota}. */
@@ -105,17 +105,17 @@ public final class ReplicaRegistry {
     }
 
     /** Replaces a replica's assignment and updates the indexes and reservations. */
-    void reassign(HostedStream hosted, StreamAssignment next) {
-        StreamConfig old = hosted.assignment.config();
-        boolean sameIndexKeys = next.config().hasSameSubjectsAndMirror(old);
+    void reassign(HostedStream hosted, StreamAssignment newAssignment) {
+        StreamConfig oldConfig = hosted.assignment.config();
+        boolean sameIndexKeys = newAssignment.config().hasSameSubjectsAndMirror(oldConfig);
         if (!sameIndexKeys) {
             unindex(hosted);
         }
-        if (old.maxBytes() != next.config().maxBytes()) {
-            reserve(old, -1);
-            reserve(next.config(), 1);
+        if (oldConfig.maxBytes() != newAssignment.config().maxBytes()) {
+            reserve(oldConfig, -1);
+            reserve(newAssignment.config(), 1);
         }
-        hosted.assignment = next;
+        hosted.assignment = newAssignment;
         if (!sameIndexKeys) {
             index(hosted);
         }
@@ -150,18 +150,18 @@ public final class ReplicaRegistry {
                 hosted, hosted.node.isLeader() ? hosted.assignment.config().subjects() : List.of());
     }
 
-    private void setSubscriptions(HostedStream hosted, List<String> wanted) {
-        List<String> current = hosted.subscribedSubjects;
-        if (wanted.equals(current)) {
+    private void setSubscriptions(HostedStream hosted, List<String> newSubjects) {
+        List<String> oldSubjects = hosted.subscribedSubjects;
+        if (newSubjects.equals(oldSubjects)) {
             return;
         }
-        hosted.subscribedSubjects = wanted;
+        hosted.subscribedSubjects = newSubjects;
         String account = hosted.assignment.account();
         SubjectTree<HostedStream> tree = subjects.computeIfAbsent(account, name -> new SubjectTree<>());
-        current.forEach(subject -> tree.remove(subject, hosted));
-        runtime.unsubscribeStream(account, current);
-        wanted.forEach(subject -> tree.add(subject, hosted));
-        runtime.subscribeStream(account, wanted);
+        oldSubjects.forEach(subject -> tree.remove(subject, hosted));
+        runtime.unsubscribeStream(account, oldSubjects);
+        newSubjects.forEach(subject -> tree.add(subject, hosted));
+        runtime.subscribeStream(account, newSubjects);
     }
 
     private void index(HostedStream hosted) {
@@ -209,13 +209,13 @@ public final class ReplicaRegistry {
     }
 
     /** Returns the bytes stored on this server, by account. */
-    SortedMap<String, Long> bytes(Storage storage) {
+    SortedMap<String, Long> bytesByAccount(Storage storage) {
         SortedMap<String, Long> bytes = new TreeMap<>();
         usageByAccount(storage).forEach((account, stored) -> bytes.put(account, stored.totalBytes()));
         return bytes;
     }
 
     private SortedMap<String, StorageUsage> usageByAccount(Storage storage) {
-        return storage == Storage.FILE ? files : memory;
+        return storage == Storage.FILE ? fileUsage : memoryUsage;
     }
 }

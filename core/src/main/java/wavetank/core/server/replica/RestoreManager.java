@@ -102,9 +102,9 @@ final class RestoreManager implements StreamRestoreSession.OutcomeListener {
 
     /** Proposes assignments for the consumers in a restored stream's backup. */
     @Override
-    public void onRestored(StreamAssignment stream, List<StreamBackup.Consumer> backedUp) {
+    public void onRestored(StreamAssignment stream, List<StreamBackup.Consumer> consumers) {
         forget(stream);
-        for (StreamBackup.Consumer consumer : backedUp) {
+        for (StreamBackup.Consumer consumer : consumers) {
             ApiResult<List<MetaEntry>> decision =
                     planner.restore(stream, consumer.name(), consumer.config(), consumer.created(), consumer.state());
             if (decision instanceof ApiResult.Ok<List<MetaEntry>> ok) {

@@ -85,7 +85,7 @@ final class RetentionEnforcer {
                 return true;
             }
         }
-        return stream.files.needs(message.subject(), message.seq(), stream.consumers.keySet());
+        return stream.files.needsMessage(message.subject(), message.seq(), stream.consumers.keySet());
     }
 
     /**
@@ -145,8 +145,9 @@ final class RetentionEnforcer {
         if (!hasLimitsRetention(stream) && !stream.interestCheckScheduled) {
             stream.interestCheckScheduled = true;
             long now = server.env().now();
-            int group = stream.assignment.group().name().hashCode();
-            long jitter = server.env().random().below(CHECK_JITTER, RandomStream.TICKER, server.self(), group, ~now);
+            int groupHash = stream.assignment.group().name().hashCode();
+            long jitter =
+                    server.env().random().below(CHECK_JITTER, RandomStream.TICKER, server.self(), groupHash, ~now);
             scheduleCheck(stream, CHECK_PERIOD + jitter);
         }
     }
@@ -154,16 +155,16 @@ final class RetentionEnforcer {
     /** Schedules one retention check after a replica has replayed its log. */
     void onRecovered(HostedStream stream) {
         if (!hasLimitsRetention(stream)) {
-            int group = stream.assignment.group().name().hashCode();
-            long seconds = server.env()
+            int groupHash = stream.assignment.group().name().hashCode();
+            long jitterSeconds = server.env()
                     .random()
                     .below(
                             RECOVERY_JITTER_SECONDS,
                             RandomStream.TICKER,
                             server.self(),
-                            group,
+                            groupHash,
                             server.env().now());
-            server.env().scheduler().schedule(RECOVERY_DELAY + seconds * SECOND, () -> {
+            server.env().scheduler().schedule(RECOVERY_DELAY + jitterSeconds * SECOND, () -> {
                 if (replicas.contains(stream)) {
                     check(stream);
                 }
@@ -196,9 +197,9 @@ final class RetentionEnforcer {
     private static List<Long> deletableSequences(HostedStream stream, ConsumerNode consumer) {
         List<Long> deletable = new ArrayList<>();
         StreamStore store = stream.node.store();
-        long last = consumer.state().deliveredStream();
+        long lastDeliveredSeq = consumer.state().deliveredStream();
         for (StoredMessage message = firstMessage(store);
-                message != null && message.seq() <= last;
+                message != null && message.seq() <= lastDeliveredSeq;
                 message = store.next(message.seq() + 1, List.of())) {
             if (consumer.matchesFilter(message.subject())
                     && !consumer.needsAck(message.seq())

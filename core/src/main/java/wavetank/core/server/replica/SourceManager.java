@@ -120,7 +120,7 @@ public final class SourceManager {
     }
 
     /** Notifies the downstream stream that its sourcing consumer has a new leader or deliver subject. */
-    void announce(HostedConsumer consumer) {
+    void notifyDownstream(HostedConsumer consumer) {
         HostedStream upstream = replicas.stream(consumer.assignment.account(), consumer.assignment.stream());
         if (consumer.sourceOutbox != null && upstream != null) {
             channel(consumer.assignment.account(), downstreamName(consumer.assignment))
@@ -188,7 +188,7 @@ public final class SourceManager {
     }
 
     /** Applies an action to each direct consumer of a stream. */
-    void notifyConsumers(HostedStream hosted, Consumer<ConsumerNode> action) {
+    void notifyDirectConsumers(HostedStream hosted, Consumer<ConsumerNode> action) {
         DirectConsumerManager direct = hosted.directConsumers;
         if (direct != null) {
             direct.forEach(action);
@@ -258,7 +258,7 @@ public final class SourceManager {
      * Returns the consumer configuration as a real server requests it, before it is known whether the consumer will be
      * durable.
      */
-    private static ConsumerConfig observedConsumerConfig(SourceMessage.CreateConsumer request) {
+    private static ConsumerConfig requestedConsumerConfig(SourceMessage.CreateConsumer request) {
         return request.consumer().toBuilder()
                 .name(request.durable().name())
                 .sourcing(true)
@@ -283,7 +283,8 @@ public final class SourceManager {
                 send(server.self(), message);
                 if (message instanceof SourceMessage.CreateConsumer request) {
                     runtime.onSourceConsumerRequested(
-                            account, new ApiRequest.ConsumerCreate(stream, observedConsumerConfig(request), "", false));
+                            account,
+                            new ApiRequest.ConsumerCreate(stream, requestedConsumerConfig(request), "", false));
                 }
             }
 

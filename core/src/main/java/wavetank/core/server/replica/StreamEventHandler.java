@@ -67,21 +67,21 @@ final class StreamEventHandler implements StreamListener {
     }
 
     @Override
-    public void onLeaderChanged(StreamNode node, boolean leader) {
+    public void onLeaderChanged(StreamNode node, boolean isLeader) {
         HostedStream hosted = replicas.stream(node.account(), node.name());
         if (hosted == null) {
             return;
         }
         replicas.updateSubscriptions(hosted);
-        directGets.onLeaderChanged(hosted, leader);
+        directGets.onLeaderChanged(hosted, isLeader);
         sources.reconcile(hosted);
 
         RaftMember member = node.memberOrNull();
-        if (!leader) {
+        if (!isLeader) {
             if (member != null && member.view().leader() != RaftView.NO_PEER) {
                 hosted.responded = true;
             }
-            quorumReporter.check(
+            quorumReporter.reportIfQuorumLost(
                     member,
                     "stream '" + node.account() + " > " + node.name() + "' has NO quorum, stalled",
                     () -> server.advisories()
@@ -159,7 +159,7 @@ final class StreamEventHandler implements StreamListener {
     /** Applies an action to every consumer of a stream, including direct consumers. */
     private void notifyConsumers(HostedStream hosted, Consumer<ConsumerNode> action) {
         hosted.consumers.values().forEach(consumer -> action.accept(consumer.node));
-        sources.notifyConsumers(hosted, action);
+        sources.notifyDirectConsumers(hosted, action);
     }
 
     @Override
@@ -197,7 +197,7 @@ final class StreamEventHandler implements StreamListener {
     }
 
     @Override
-    public boolean isWritable(StreamNode node) {
+    public boolean checkWritable(StreamNode node) {
         HostedStream hosted = replicas.stream(node.account(), node.name());
         if (hosted == null || node.config().storage() != Storage.FILE) {
             return true;

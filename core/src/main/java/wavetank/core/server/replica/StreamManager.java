@@ -137,7 +137,7 @@ public final class StreamManager {
             if (!restores.interceptAssignment(assignment, recovering)) {
                 create(assignment, recovering);
             }
-        } else if (!isUpdate && !recovering && isSame(hosted.assignment, assignment)) {
+        } else if (!isUpdate && !recovering && hasSameConfigAndGroup(hosted.assignment, assignment)) {
             replicas.reassign(hosted, assignment);
             events.respondWithInfo(hosted, "stream_create_response", false);
         } else {
@@ -145,7 +145,7 @@ public final class StreamManager {
         }
     }
 
-    private static boolean isSame(StreamAssignment a, StreamAssignment b) {
+    private static boolean hasSameConfigAndGroup(StreamAssignment a, StreamAssignment b) {
         return a.config().equals(b.config())
                 && a.group().name().equals(b.group().name())
                 && a.group().peers().equals(b.group().peers());
@@ -231,29 +231,30 @@ public final class StreamManager {
         }
     }
 
-    private void reassign(HostedStream hosted, StreamAssignment next, boolean isUpdate, boolean recovering) {
-        GroupAssignment before = hosted.assignment.group();
-        GroupAssignment after = next.group();
+    private void reassign(HostedStream hosted, StreamAssignment newAssignment, boolean isUpdate, boolean recovering) {
+        GroupAssignment oldGroup = hosted.assignment.group();
+        GroupAssignment newGroup = newAssignment.group();
         boolean configChanged =
-                isUpdate && !recovering && !hosted.assignment.config().equals(next.config());
-        boolean responds = !recovering && !next.reply().isNone();
-        replicas.reassign(hosted, next);
+                isUpdate && !recovering && !hosted.assignment.config().equals(newAssignment.config());
+        boolean shouldRespond = !recovering && !newAssignment.reply().isNone();
+        replicas.reassign(hosted, newAssignment);
         hosted.responded = true;
-        hosted.files.updateIdentity(next);
+        hosted.files.updateIdentity(newAssignment);
         RaftMember member = hosted.node.memberOrNull();
         boolean wasUnreplicated = member == null;
-        if (member != null && !before.name().equals(after.name())) {
+        if (member != null && !oldGroup.name().equals(newGroup.name())) {
             server.log(
                     LogLevel.INFO,
-                    "JetStream cluster detected stream remapping for '" + next.account() + " > " + next.name()
-                            + "' from \"" + before.name() + "\" to \"" + after.name() + "\"");
+                    "JetStream cluster detected stream remapping for '" + newAssignment.account() + " > "
+                            + newAssignment.name() + "' from \"" + oldGroup.name() + "\" to \"" + newGroup.name()
+                            + "\"");
             member.delete();
             member = null;
         }
-        hosted.node.update(next.config());
+        hosted.node.update(newAssignment.config());
         sources.reconcile(hosted);
         retention.startPeriodicCheck(hosted);
-        if (!after.isReplicated()) {
+        if (!newGroup.isReplicated()) {
             if (member != null) {
                 member.delete();
             }
@@ -262,22 +263,22 @@ public final class StreamManager {
             }
         } else if (member == null) {
             hosted.sendStateWhenLeader = true;
-            hosted.node.attach(raftNodes.start(after, recovering, hosted.node));
+            hosted.node.attach(raftNodes.start(newGroup, recovering, hosted.node));
             replicas.updateSubscriptions(hosted);
-            if (wasUnreplicated && responds) {
+            if (wasUnreplicated && shouldRespond) {
                 events.respondWithInfo(hosted, "stream_update_response", false);
             }
-        } else if (member.view().desiredPeers() != after.peerSet()) {
-            member.updateKnownPeers(after.peerSet());
+        } else if (member.view().desiredPeers() != newGroup.peerSet()) {
+            member.updateKnownPeers(newGroup.peerSet());
             if (!isUpdate) {
-                member.proposeKnownPeers(after.peerSet());
+                member.proposeKnownPeers(newGroup.peerSet());
             }
         }
         if (hosted.node.isLeader()) {
             if (configChanged) {
                 events.publishAdvisory(hosted, Advisory.ActionType.MODIFY);
             }
-            if (responds) {
+            if (shouldRespond) {
                 events.respondWithInfo(hosted, "stream_update_response", false);
             }
             migration.schedule(hosted);

@@ -62,9 +62,9 @@ final class StreamRestoreSession implements StateMachine {
     private StreamAssignment assignment;
 
     /** Subject to which the client sends chunks; empty until the subscription exists. */
-    private String subject = "";
+    private String chunkSubject = "";
 
-    private Instant start = ApiTime.ZERO;
+    private Instant startTime = ApiTime.ZERO;
     private long bytes;
     private long chunks;
     private boolean closed;
@@ -105,17 +105,17 @@ final class StreamRestoreSession implements StateMachine {
     }
 
     /** Replaces the assignment while the restore is in progress. */
-    void reassign(StreamAssignment next) {
-        assignment = next;
+    void reassign(StreamAssignment newAssignment) {
+        assignment = newAssignment;
     }
 
     // ---- receiving the backup
 
     private void subscribe() {
-        if (closed || !subject.isEmpty()) {
+        if (closed || !chunkSubject.isEmpty()) {
             return;
         }
-        start = now();
+        startTime = now();
         server.advisories()
                 .publish(
                         assignment.account(),
@@ -124,11 +124,11 @@ final class StreamRestoreSession implements StateMachine {
                                 null,
                                 assignment.client(),
                                 server.spec().domain()));
-        subject = CHUNK_SUBJECT_PREFIX + assignment.name() + "."
+        chunkSubject = CHUNK_SUBJECT_PREFIX + assignment.name() + "."
                 + server.advisories().nextId();
-        server.transferSubjects().subscribe(assignment.account(), subject, this::onChunk);
+        server.transferSubjects().subscribe(assignment.account(), chunkSubject, this::onChunk);
         server.responder()
-                .respondIfRequested(assignment.account(), assignment.reply(), new ApiResponse.Restore(subject));
+                .respondIfRequested(assignment.account(), assignment.reply(), new ApiResponse.Restore(chunkSubject));
         scheduleChunkTimeout();
     }
 
@@ -137,9 +137,9 @@ final class StreamRestoreSession implements StateMachine {
     }
 
     private void scheduleChunkTimeout() {
-        long seen = chunks;
+        long chunksAtSchedule = chunks;
         server.env().scheduler().schedule(CHUNK_TIMEOUT, () -> {
-            if (!closed && seen == chunks) {
+            if (!closed && chunksAtSchedule == chunks) {
                 abandon(ApiErrors.restoreFailed("restore for stream " + displayName() + " is stalled"));
             }
         });
@@ -227,13 +227,13 @@ final class StreamRestoreSession implements StateMachine {
     }
 
     private void startReplica(HostedStream hosted) {
-        RaftMember raft = member;
+        RaftMember raftMember = member;
         node = hosted.node;
         factory.activate(hosted);
-        if (raft == null) {
+        if (raftMember == null) {
             hosted.node.leadUnreplicated();
         } else {
-            hosted.node.attach(raft);
+            hosted.node.attach(raftMember);
             hosted.sendStateWhenLeader = true;
             hosted.node.onLeadershipChange(server.env().now(), true, term);
         }
@@ -265,15 +265,15 @@ final class StreamRestoreSession implements StateMachine {
 
     void stop() {
         close();
-        RaftMember raft = member;
-        if (raft != null) {
-            raft.stop();
+        RaftMember raftMember = member;
+        if (raftMember != null) {
+            raftMember.stop();
         }
     }
 
     private void close() {
         closed = true;
-        server.transferSubjects().unsubscribe(assignment.account(), subject);
+        server.transferSubjects().unsubscribe(assignment.account(), chunkSubject);
     }
 
     private void publishCompleteAdvisory() {
@@ -282,7 +282,7 @@ final class StreamRestoreSession implements StateMachine {
                         assignment.account(),
                         new Advisory.BackupCompleted(
                                 assignment.name(),
-                                start,
+                                startTime,
                                 now(),
                                 bytes,
                                 assignment.client(),

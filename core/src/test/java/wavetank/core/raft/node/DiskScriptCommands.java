@@ -31,7 +31,7 @@ final class DiskScriptCommands implements InteractionRunner.CommandSet {
             case "term" -> setTerm(disk(args.get(0)), Long.parseLong(args.get(1)));
             case "wipe" -> args.forEach(name -> wipe(disk(name)));
             case "lose" -> disk(args.get(0)).loseAfter(Long.parseLong(args.get(2)));
-            case "losevote" -> args.forEach(name -> disk(name).loseVote());
+            case "losevote" -> args.forEach(name -> disk(name).loseTermAndVote());
             case "losesnapshot" -> args.forEach(name -> disk(name).loseSnapshot());
             case "corruptsnapshot" -> args.forEach(name -> disk(name).corruptSnapshot());
             case "failwrites" -> disk(args.get(0)).failWrites(String.join(" ", args.subList(1, args.size())));

@@ -114,13 +114,13 @@ final class GroupScriptCommands implements InteractionRunner.CommandSet {
     private void createGroup(List<String> args) {
         int members = Integer.parseInt(args.get(0));
         RaftHarness group = new RaftHarness(
-                InteractionContext.number(args, "seed", 1),
+                InteractionContext.numberOption(args, "seed", 1),
                 members,
-                (int) InteractionContext.number(args, "size", members),
+                (int) InteractionContext.numberOption(args, "size", members),
                 !args.contains("meta"),
-                (int) InteractionContext.number(args, "spares", 0),
+                (int) InteractionContext.numberOption(args, "spares", 0),
                 RaftTimings.PRODUCTION);
-        group.fsync = InteractionContext.number(args, "fsync", 0);
+        group.fsyncDuration = InteractionContext.numberOption(args, "fsync", 0);
         group.recovering = !args.contains("fresh");
         group.scaleUp = args.contains("scaleup");
         group.tracing = true;

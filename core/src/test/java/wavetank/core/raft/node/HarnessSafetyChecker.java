@@ -209,7 +209,7 @@ final class HarnessSafetyChecker {
         if (!storedOnQuorum && Long.bitCount(replicas) >= node.quorumSize()) {
             knownDefect = "counted an acknowledgement from a removed peer";
         }
-        ensure(storedOnQuorum, "commit rule", leader, index + " stored on " + RaftTestFormat.names(replicas));
+        ensure(storedOnQuorum, "commit rule", leader, index + " stored on " + RaftTestFormat.serverNames(replicas));
     }
 
     /**

@@ -57,7 +57,7 @@ final class InspectionScriptCommands implements InteractionRunner.CommandSet {
             }
             if (server.isUp()) {
                 context.print(RaftHarness.name(server.id) + " " + formatState(server.runningNode(), server));
-            } else if (!server.storage.isEmpty()) {
+            } else if (!server.storage.needsBootstrap()) {
                 context.print(RaftHarness.name(server.id) + " down");
             }
         }
@@ -82,7 +82,7 @@ final class InspectionScriptCommands implements InteractionRunner.CommandSet {
                 node.commit(),
                 node.applied(),
                 node.snapshotIndex(),
-                RaftTestFormat.names(node.peers()),
+                RaftTestFormat.serverNames(node.peers()),
                 node.clusterSize(),
                 flags);
     }
@@ -110,7 +110,7 @@ final class InspectionScriptCommands implements InteractionRunner.CommandSet {
             RaftSnapshot snapshot = server.storage.snapshot();
             if (snapshot != null) {
                 context.print(RaftHarness.name(server.id) + " has a snapshot of index " + snapshot.index() + ", term "
-                        + snapshot.term() + ", peers " + RaftTestFormat.names(snapshot.peers()) + " of "
+                        + snapshot.term() + ", peers " + RaftTestFormat.serverNames(snapshot.peers()) + " of "
                         + snapshot.clusterSize());
             }
         }

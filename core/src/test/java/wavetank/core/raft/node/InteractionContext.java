@@ -15,8 +15,8 @@ final class InteractionContext {
         return harness;
     }
 
-    void setHarness(RaftHarness next) {
-        harness = next;
+    void setHarness(RaftHarness newHarness) {
+        harness = newHarness;
     }
 
     // ---- output
@@ -41,10 +41,10 @@ final class InteractionContext {
 
     /** Returns the server index for a name: {@code n1} is 0, and {@code leader} is the current leader. */
     int id(String name) {
-        return name.equals("leader") ? leader() : server(name);
+        return name.equals("leader") ? leader() : parseServerIndex(name);
     }
 
-    static int server(String name) {
+    static int parseServerIndex(String name) {
         return Integer.parseInt(name.substring(1)) - 1;
     }
 
@@ -80,7 +80,7 @@ final class InteractionContext {
                 .orElse(fallback);
     }
 
-    static long number(List<String> args, String name, long fallback) {
+    static long numberOption(List<String> args, String name, long fallback) {
         return Long.parseLong(option(args, name, Long.toString(fallback)));
     }
 }

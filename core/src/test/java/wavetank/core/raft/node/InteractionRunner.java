@@ -28,17 +28,17 @@ final class InteractionRunner {
     }
 
     /** Runs the script and returns it with the actual output in place of the expected output. */
-    String run(String file) {
+    String run(String script) {
         StringBuilder result = new StringBuilder();
         List<String> block = new ArrayList<>();
-        boolean output = false;
-        for (String line : file.split("\n", -1)) {
-            if (output) {
-                output = !line.isEmpty();
+        boolean inExpectedOutput = false;
+        for (String line : script.split("\n", -1)) {
+            if (inExpectedOutput) {
+                inExpectedOutput = !line.isEmpty();
             } else if (line.equals(SEPARATOR)) {
                 result.append(SEPARATOR).append('\n').append(runBlock(block)).append('\n');
                 block.clear();
-                output = true;
+                inExpectedOutput = true;
             } else {
                 result.append(line).append('\n');
                 if (!line.isEmpty() && !line.startsWith("#")) {

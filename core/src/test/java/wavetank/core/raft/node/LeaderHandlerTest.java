@@ -25,7 +25,7 @@ class LeaderHandlerTest {
     }
 
     @Test
-    void batchesEndAtFiveHundredAndTwelveEntries() {
+    void batchesHoldAtMost512Entries() {
         NodeFixture fixture = new NodeFixture().leading().recordEffects();
         String[] names = new String[1_100];
         java.util.Arrays.fill(names, "x");
@@ -47,7 +47,7 @@ class LeaderHandlerTest {
     }
 
     @Test
-    void rejectsProposalsFromAnotherTerm() {
+    void rejectsProposalsFromAnotherTermOrOnFollower() {
         NodeFixture fixture = new NodeFixture().leading();
         assertThat(fixture.node().propose(0, 2, new TestOperation("x"), new RecordingEffects(fixture.storage)))
                 .isFalse();
@@ -79,7 +79,7 @@ class LeaderHandlerTest {
     }
 
     @Test
-    void ackCountsForExactIndexAndCommitsAllEarlierEntries() {
+    void ackCountsOnlyForItsIndexButCommitIncludesEarlierEntries() {
         NodeFixture fixture = new NodeFixture().peers(0b11111, 5).started().electionTimeout();
         fixture.receive(new RaftMessage.VoteResponse(2, 1, true, false))
                 .receive(new RaftMessage.VoteResponse(3, 1, true, false));
@@ -129,11 +129,11 @@ class LeaderHandlerTest {
     }
 
     @Test
-    void missedTicksAreDroppedAndKeepTheirPhase() {
+    void heartbeatTimerSkipsMissedTicksAndKeepsItsPhase() {
         NodeFixture fixture = new NodeFixture().leading();
-        long first = fixture.node().deadline();
-        fixture.node().tick(first + 3_400_000, new RecordingEffects(fixture.storage));
-        assertThat(fixture.node().deadline()).isEqualTo(first + 4_000_000);
+        long firstDeadline = fixture.node().deadline();
+        fixture.node().tick(firstDeadline + 3_400_000, new RecordingEffects(fixture.storage));
+        assertThat(fixture.node().deadline()).isEqualTo(firstDeadline + 4_000_000);
     }
 
     @Test

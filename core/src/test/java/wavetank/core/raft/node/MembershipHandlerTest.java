@@ -57,7 +57,7 @@ class MembershipHandlerTest {
     }
 
     @Test
-    void oneChangeAtATime() {
+    void rejectsChangesWhileOneIsPending() {
         NodeFixture fixture = new NodeFixture().leading();
         remove(fixture, 0);
         assertThat(remove(fixture, 2)).isEqualTo(MembershipResult.IN_PROGRESS);
@@ -65,11 +65,11 @@ class MembershipHandlerTest {
     }
 
     @Test
-    void rejectsInvalidChanges() {
+    void rejectsInvalidChangesAndForwardsRemovalFromFollower() {
         NodeFixture fixture = new NodeFixture().leading();
         assertThat(remove(fixture, 9)).isEqualTo(MembershipResult.NOT_FOUND);
-        NodeFixture alone = new NodeFixture().peers(0b010, 1).started().electionTimeout();
-        assertThat(remove(alone, 1)).isEqualTo(MembershipResult.LAST_PEER);
+        NodeFixture singleNode = new NodeFixture().peers(0b010, 1).started().electionTimeout();
+        assertThat(remove(singleNode, 1)).isEqualTo(MembershipResult.LAST_PEER);
         NodeFixture follower = new NodeFixture().started().recordEffects();
         assertThat(remove(follower, 0)).isEqualTo(MembershipResult.FORWARDED);
         assertThat(follower.effects()).containsExactly("-> leader remove 0");
@@ -144,7 +144,7 @@ class MembershipHandlerTest {
     }
 
     @Test
-    void stateMachineOverwritesPeersOutOfBand() {
+    void proposeKnownPeersPersistsAndReplicatesPeerSet() {
         NodeFixture fixture = new NodeFixture().leading().recordEffects();
         fixture.call((node, out) -> node.proposeKnownPeers(fixture.now(), 0b1110, out));
         assertThat(fixture.effects())
@@ -155,7 +155,7 @@ class MembershipHandlerTest {
     }
 
     @Test
-    void bootSizeMayBeCorrectedOnlyBeforeAnyLeader() {
+    void bootClusterSizeIsAdjustableOnlyBeforeALeaderIsKnown() {
         NodeFixture fixture = new NodeFixture().peers(0b010, 5).started();
         fixture.node().adjustBootClusterSize(1);
         assertThat(fixture.node().quorumSize()).isEqualTo(2);

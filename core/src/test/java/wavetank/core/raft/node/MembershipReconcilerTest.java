@@ -84,7 +84,7 @@ class MembershipReconcilerTest {
 
     /** If these votes counted normally, a quorum of new members could elect a leader with an empty log. */
     @Test
-    void joiningPeerFlagsVotesAsEmptyUntilCaughtUp() {
+    void joiningPeerFlagsItsVoteAsFromEmptyLog() {
         NodeFixture fixture =
                 new NodeFixture().profile(TEXTBOOK).scaleUp().started().recordEffects();
         fixture.receive(new VoteRequest(2, 5, 0, 0));

@@ -54,7 +54,7 @@ final class MessageSyntax {
     static Message parse(List<String> words) {
         Message message = new Message();
         List<String> args = words.subList(1, words.size());
-        message.term = InteractionContext.number(args, "term", 0);
+        message.term = InteractionContext.numberOption(args, "term", 0);
         switch (words.get(0)) {
             case "vote?" -> {
                 message.kind = Message.VOTE_REQUEST;
@@ -80,8 +80,8 @@ final class MessageSyntax {
 
     private static void parseAppend(Message message, byte kind, List<String> words) {
         message.kind = kind;
-        message.commit = InteractionContext.number(words, "commit", 0);
-        message.leaderTerm = InteractionContext.number(words, "leaderterm", 0);
+        message.commit = InteractionContext.numberOption(words, "commit", 0);
+        message.leaderTerm = InteractionContext.numberOption(words, "leaderterm", 0);
         parsePosition(message, InteractionContext.option(words, "prev", "0:0"));
         message.entries = parseEntries(
                 words.stream().filter(word -> word.indexOf('=') < 0).toList());
@@ -92,8 +92,8 @@ final class MessageSyntax {
         message.prevIndex = parsePart(termAndIndex, 1);
     }
 
-    private static long parsePart(String termAndIndex, int which) {
-        return Long.parseLong(termAndIndex.split(":", -1)[which]);
+    private static long parsePart(String termAndIndex, int partIndex) {
+        return Long.parseLong(termAndIndex.split(":", -1)[partIndex]);
     }
 
     /**
@@ -109,9 +109,9 @@ final class MessageSyntax {
     private static Entry parseEntry(String word) {
         String[] parts = word.split(":", -1);
         return switch (parts[0]) {
-            case "add" -> new Entry.AddPeer(InteractionContext.server(parts[1]));
-            case "remove" -> new Entry.RemovePeer(InteractionContext.server(parts[1]));
-            case "transfer" -> new Entry.LeaderTransfer(InteractionContext.server(parts[1]));
+            case "add" -> new Entry.AddPeer(InteractionContext.parseServerIndex(parts[1]));
+            case "remove" -> new Entry.RemovePeer(InteractionContext.parseServerIndex(parts[1]));
+            case "transfer" -> new Entry.LeaderTransfer(InteractionContext.parseServerIndex(parts[1]));
             default -> TestOperation.command(word);
         };
     }

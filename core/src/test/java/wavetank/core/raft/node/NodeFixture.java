@@ -24,7 +24,7 @@ import wavetank.core.raft.storage.RaftStorage;
  */
 final class NodeFixture {
     static final int SELF = 1;
-    private static final RaftTimings FIXED = new RaftTimings(
+    private static final RaftTimings FIXED_TIMINGS = new RaftTimings(
             4 * Micros.SECOND, 4 * Micros.SECOND + 1, Micros.SECOND, 10 * Micros.SECOND, 10 * Micros.SECOND);
 
     final RaftStorage storage = RaftStorage.bootstrap(0b111, 3);
@@ -40,8 +40,8 @@ final class NodeFixture {
 
     // ---- persisted state
 
-    NodeFixture peers(long set, int clusterSize) {
-        storage.writePeers(set, clusterSize);
+    NodeFixture peers(long peerSet, int clusterSize) {
+        storage.writePeers(peerSet, clusterSize);
         return this;
     }
 
@@ -76,8 +76,8 @@ final class NodeFixture {
     }
 
     /** Selects a profile other than the default, 2.14.5. */
-    NodeFixture profile(RaftProfile version) {
-        profile = version;
+    NodeFixture profile(RaftProfile newProfile) {
+        profile = newProfile;
         return this;
     }
 
@@ -108,7 +108,7 @@ final class NodeFixture {
     }
 
     private RaftNode newNode() {
-        RaftOptions options = new RaftOptions(0, SELF, profile, FIXED, recovering, scaleUp, observer);
+        RaftOptions options = new RaftOptions(0, SELF, profile, FIXED_TIMINGS, recovering, scaleUp, observer);
         return new RaftNode(options, storage, new RandomSource(7));
     }
 
@@ -190,12 +190,12 @@ final class NodeFixture {
     }
 
     private void applyAndFlush() {
-        assert node.invariant();
+        assert node.assertInvariants();
         if (autoApply) {
             apply();
         }
         node.flush(now, recorder);
-        assert node.invariant();
+        assert node.assertInvariants();
     }
 
     private void apply() {

@@ -78,18 +78,18 @@ class NodeRecoveryTest {
     }
 
     @Test
-    void snapshotIsRefusedWhileNothingIsAppliedOrACatchupRuns() {
+    void snapshotNeedsAppliedEntriesAndMustBeForcedDuringCatchup() {
         NodeFixture idle = new NodeFixture().started();
         idle.call((node, out) -> assertThat(node.snapshot(0, new TextSnapshot("s"), true, out))
                 .isEqualTo(SnapshotResult.NOTHING_APPLIED));
-        NodeFixture serving = new NodeFixture().leading();
+        NodeFixture leaderWithCatchup = new NodeFixture().leading();
         for (int i = 0; i < 30; i++) {
-            serving.call((node, out) -> node.propose(0, 1, new TestOperation("x", 100_000), out));
+            leaderWithCatchup.call((node, out) -> node.propose(0, 1, new TestOperation("x", 100_000), out));
         }
-        serving.receive(new RaftMessage.AppendResponse(0, 1, 1, false, 77));
-        serving.call((node, out) -> assertThat(node.snapshot(0, new TextSnapshot("s"), false, out))
+        leaderWithCatchup.receive(new RaftMessage.AppendResponse(0, 1, 1, false, 77));
+        leaderWithCatchup.call((node, out) -> assertThat(node.snapshot(0, new TextSnapshot("s"), false, out))
                 .isEqualTo(SnapshotResult.CATCHUPS_RUNNING));
-        serving.call((node, out) ->
+        leaderWithCatchup.call((node, out) ->
                 assertThat(node.snapshot(0, new TextSnapshot("s"), true, out)).isEqualTo(SnapshotResult.DONE));
     }
 
@@ -110,7 +110,7 @@ class NodeRecoveryTest {
     }
 
     @Test
-    void currentMeansLeaderKnownAndEverythingApplied() {
+    void nodeIsCurrentOnlyWithAppliedEntriesAndRecentLeaderContact() {
         NodeFixture fresh = new NodeFixture().started();
         assertThat(fresh.node().isCurrent(0)).isFalse();
         NodeFixture follower = new NodeFixture().log(1, 1, 1).started();
@@ -123,7 +123,7 @@ class NodeRecoveryTest {
     }
 
     @Test
-    void lagCountsCommittedUnacknowledgedEntries() {
+    void lagCountsCommittedEntriesThatPeerHasNotAcknowledged() {
         NodeFixture fixture = new NodeFixture()
                 .leading()
                 .propose("a")
@@ -162,7 +162,7 @@ class NodeRecoveryTest {
         RaftStorage storage = new NodeFixture().snapshot(2, 1).log(2, 1, 1).storage;
         RaftStorage copy = storage.copy();
         copy.wipe();
-        assertThat(copy.isEmpty()).isTrue();
+        assertThat(copy.needsBootstrap()).isTrue();
         assertThat(storage.lastIndex()).isEqualTo(4);
         assertThat(storage.snapshotIndex()).isEqualTo(2);
     }

@@ -72,7 +72,7 @@ final class RaftHarness {
         /**
          * The time at which this step's messages leave the server, which is later than now if the step synced a file.
          */
-        private long departure;
+        private long departureTime;
 
         Server(int id, RaftStorage storage) {
             this.id = id;
@@ -114,11 +114,11 @@ final class RaftHarness {
     long now;
     long minLatency = 250;
     long maxLatency = 251;
-    long fsync;
-    double loss;
+    long fsyncDuration;
+    double lossProbability;
 
     /** The number of applied entries between automatic snapshots, or 0 to disable them. */
-    int snapshotEvery;
+    int snapshotInterval;
 
     boolean recovering;
     boolean scaleUp;
@@ -126,7 +126,8 @@ final class RaftHarness {
     private long sequence;
     private long lossDraws;
 
-    RaftHarness(long seed, int members, int clusterSize, boolean membersKnown, int spares, RaftTimings timings) {
+    RaftHarness(
+            long seed, int members, int clusterSize, boolean startWithAllPeersKnown, int spares, RaftTimings timings) {
         this.seed = seed;
         this.random = new RandomSource(seed);
         this.timings = timings;
@@ -135,9 +136,9 @@ final class RaftHarness {
         lastArrival = new long[count][count];
         initialPeers = (1L << members) - 1;
         for (int i = 0; i < count; i++) {
-            long known = membersKnown ? initialPeers : 1L << i;
-            servers.add(
-                    new Server(i, i >= members ? RaftStorage.missing() : RaftStorage.bootstrap(known, clusterSize)));
+            long knownPeers = startWithAllPeersKnown ? initialPeers : 1L << i;
+            servers.add(new Server(
+                    i, i >= members ? RaftStorage.missing() : RaftStorage.bootstrap(knownPeers, clusterSize)));
         }
     }
 
@@ -161,7 +162,7 @@ final class RaftHarness {
 
     void start(int id) {
         Server server = server(id);
-        if (server.isUp() || server.storage.isEmpty()) {
+        if (server.isUp() || server.storage.needsBootstrap()) {
             return;
         }
         RaftOptions options = new RaftOptions(GROUP, id, profile, timings, recovering, scaleUp, false);
@@ -176,7 +177,7 @@ final class RaftHarness {
 
     /** Starts a server, first bootstrapping it with {@code peers} if it has never been a member. */
     void join(int id, long peers) {
-        if (server(id).storage.isEmpty()) {
+        if (server(id).storage.needsBootstrap()) {
             server(id).storage.rebootstrap(peers, Long.bitCount(peers));
         }
         start(id);
@@ -227,7 +228,7 @@ final class RaftHarness {
 
     void heal() {
         links.heal();
-        loss = 0;
+        lossProbability = 0;
     }
 
     /** Delivers the messages held on a link now. */
@@ -252,15 +253,15 @@ final class RaftHarness {
         if (held) {
             return;
         }
-        long delay =
-                minLatency + random.below(maxLatency - minLatency, RandomStream.LATENCY, from.id, to, from.departure);
-        long arrival = Math.max(from.departure + delay, lastArrival[from.id][to]);
+        long delay = minLatency
+                + random.below(maxLatency - minLatency, RandomStream.LATENCY, from.id, to, from.departureTime);
+        long arrival = Math.max(from.departureTime + delay, lastArrival[from.id][to]);
         lastArrival[from.id][to] = arrival;
         queue.add(new PendingDelivery(arrival, sequence++, message));
     }
 
     private boolean isLost(int from, int to) {
-        return loss > 0 && random.unit(RandomStream.NEMESIS, from, to, lossDraws++) < loss;
+        return lossProbability > 0 && random.unit(RandomStream.NEMESIS, from, to, lossDraws++) < lossProbability;
     }
 
     private void broadcast(Server from, Supplier<Message> factory) {
@@ -342,13 +343,13 @@ final class RaftHarness {
 
     private void runStepOrCrash(Server server, Runnable action) {
         RaftNode node = server.runningNode();
-        Role before = node.role();
-        server.departure = now;
+        Role previousRole = node.role();
+        server.departureTime = now;
         action.run();
         node.flush(now, server.sink);
         applyAndSnapshot(server, node);
         node.flush(now, server.sink);
-        if (node.role() != before) {
+        if (node.role() != previousRole) {
             trace(server, "is " + node.role().name().toLowerCase(java.util.Locale.ROOT) + " in term " + node.term());
         }
         checker.check(server);
@@ -358,12 +359,12 @@ final class RaftHarness {
     private static final class KilledException extends RuntimeException {}
 
     private void applyAndSnapshot(Server server, RaftNode node) {
-        assert node.invariant();
+        assert node.assertInvariants();
         if (node.role() == Role.CLOSED) {
             return;
         }
         applyCommitted(server, node);
-        if (snapshotEvery > 0 && node.applied() - node.snapshotIndex() >= snapshotEvery) {
+        if (snapshotInterval > 0 && node.applied() - node.snapshotIndex() >= snapshotInterval) {
             node.snapshot(now, server.chain.state(), false, server.sink);
         }
     }
@@ -415,9 +416,9 @@ final class RaftHarness {
         int leader = RaftView.NO_PEER;
         for (Server server : servers) {
             if (server.isUp() && server.runningNode().isLeader()) {
-                boolean newer = leader == RaftView.NO_PEER
+                boolean hasHigherTerm = leader == RaftView.NO_PEER
                         || node(leader).term() < server.runningNode().term();
-                leader = newer ? server.id : leader;
+                leader = hasHigherTerm ? server.id : leader;
             }
         }
         return leader;
@@ -548,7 +549,7 @@ final class RaftHarness {
 
         @Override
         public void persistedVote() {
-            server.departure += fsync;
+            server.departureTime += fsyncDuration;
             if (server.crashAfterVoteWrite) {
                 throw new KilledException();
             }
@@ -559,7 +560,7 @@ final class RaftHarness {
         public void persistedPeers() {
             trace(
                     server,
-                    "has peers " + RaftTestFormat.names(server.storage.peers()) + " of "
+                    "has peers " + RaftTestFormat.serverNames(server.storage.peers()) + " of "
                             + server.storage.clusterSize());
         }
 

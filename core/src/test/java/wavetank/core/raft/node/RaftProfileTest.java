@@ -202,11 +202,11 @@ class RaftProfileTest {
      */
     @ParameterizedTest
     @CsvSource({"2.14.5, true", "textbook, false"})
-    void textbookLeaderAddsPeerOnlyAfterCatchup(String version, boolean immediately) {
+    void textbookLeaderAddsPeerOnlyAfterCatchup(String version, boolean addedImmediately) {
         NodeFixture fixture = fixtureFor(profileNamed(version)).leading();
         fixture.acknowledge(0);
         add(fixture, 3);
-        assertThat(fixture.node().peers() == 0b1111).isEqualTo(immediately);
+        assertThat(fixture.node().peers() == 0b1111).isEqualTo(addedImmediately);
         fixture.receive(new AppendResponse(3, 1, fixture.node().lastIndex(), true, 0));
         assertThat(fixture.node().peers()).isEqualTo(0b1111);
     }
@@ -251,12 +251,12 @@ class RaftProfileTest {
 
     @ParameterizedTest
     @CsvSource({"2.14.5, false", "textbook, true"})
-    void textbookKeepsNextChangePendingWhenPreviousCommits(String version, boolean changing) {
+    void textbookKeepsNextChangePendingWhenPreviousCommits(String version, boolean isChangePending) {
         NodeFixture fixture = fixtureFor(profileNamed(version)).started();
         fixture.receive(new AppendEntry(0, 1, 0, 0, 0, PEERS));
         fixture.receive(new AppendEntry(0, 1, 1, 1, 1, EntryBatch.of(new Entry.AddPeer(3))));
         fixture.receive(new AppendEntry(0, 1, 2, 1, 2, EntryBatch.of(new Entry.RemovePeer(2))));
-        assertThat(fixture.node().hasPendingChange(2)).isEqualTo(changing);
+        assertThat(fixture.node().hasPendingChange(2)).isEqualTo(isChangePending);
     }
 
     @ParameterizedTest

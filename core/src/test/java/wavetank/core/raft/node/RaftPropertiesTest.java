@@ -49,11 +49,11 @@ class RaftPropertiesTest {
     /**
      * One step of a plan.
      *
-     * @param a selects the server that the action applies to
-     * @param b a second server, a peer set, a count or a loss rate, depending on the action
+     * @param serverChoice selects the server that the action applies to
+     * @param argument a second server, a peer set, a count or a loss rate, depending on the action
      * @param millis how long the group runs afterwards
      */
-    record Step(Kind kind, int a, int b, int millis) {}
+    record Step(Kind kind, int serverChoice, int argument, int millis) {}
 
     @Property(tries = 120, shrinking = ShrinkingMode.BOUNDED)
     void invariantsHoldWithFixedMembership(
@@ -80,7 +80,7 @@ class RaftPropertiesTest {
             @ForAll("sizes") int size, @ForAll("seeds") long seed, @ForAll("longPlans") List<Step> plan) {
         String defect = run(size, seed, plan).checker.knownDefect;
         Statistics.collect(defect);
-        Statistics.coverage(coverage -> coverage.check("").percentage(part -> part > 50));
+        Statistics.coverage(coverage -> coverage.check("").percentage(percentage -> percentage > 50));
     }
 
     @Property(tries = 40, shrinking = ShrinkingMode.BOUNDED)
@@ -88,7 +88,7 @@ class RaftPropertiesTest {
             @ForAll("sizes") int size, @ForAll("seeds") long seed, @ForAll("fixedMembershipPlans") List<Step> plan) {
         RaftHarness harness = run(size, seed, plan);
         for (int id = 0; id < size; id++) {
-            recover(harness, id);
+            restoreServer(harness, id);
         }
         harness.heal();
         harness.run(90 * Micros.SECOND);
@@ -104,7 +104,7 @@ class RaftPropertiesTest {
         assertThat(harness.node(leader).commit()).isEqualTo(harness.node(leader).lastIndex());
     }
 
-    private static void recover(RaftHarness harness, int id) {
+    private static void restoreServer(RaftHarness harness, int id) {
         harness.thaw(id);
         harness.server(id).crashCountdown = 0;
         harness.start(id);
@@ -117,8 +117,8 @@ class RaftPropertiesTest {
         RaftHarness harness = new RaftHarness(seed, size, size, true, spares, RaftTimings.PRODUCTION);
         harness.recovering = true;
         harness.maxLatency = 3_000;
-        harness.fsync = 700;
-        harness.snapshotEvery = 20;
+        harness.fsyncDuration = 700;
+        harness.snapshotInterval = 20;
         harness.tracing = true;
         for (int id = 0; id < size; id++) {
             harness.start(id);
@@ -137,57 +137,57 @@ class RaftPropertiesTest {
 
     private static void execute(RaftHarness harness, Step step) {
         int count = harness.servers.size();
-        int a = step.a % count;
-        int b = step.b % count;
-        boolean up = harness.server(a).isUp();
+        int server = step.serverChoice % count;
+        int otherServer = step.argument % count;
+        boolean isUp = harness.server(server).isUp();
         int leader = harness.leader();
         boolean hasLeader = leader != RaftView.NO_PEER && !harness.server(leader).frozen;
         switch (step.kind) {
-            case KILL -> harness.kill(a);
-            case KILL_WHILE_WRITING -> harness.server(a).crashCountdown = 1 + step.b % 9;
-            case START -> harness.start(a);
+            case KILL -> harness.kill(server);
+            case KILL_WHILE_WRITING -> harness.server(server).crashCountdown = 1 + step.argument % 9;
+            case START -> harness.start(server);
             case START_ALL -> harness.startAll();
-            case FREEZE -> harness.freeze(a);
-            case THAW -> harness.thaw(a);
-            case CUT -> harness.links.cut(a, b);
-            case PARTITION -> harness.links.split(step.b);
+            case FREEZE -> harness.freeze(server);
+            case THAW -> harness.thaw(server);
+            case CUT -> harness.links.cut(server, otherServer);
+            case PARTITION -> harness.links.split(step.argument);
             case HEAL -> harness.heal();
-            case LOSE_MESSAGES -> harness.loss = step.b / 200.0;
-            case PROPOSE -> propose(harness, a, step.b);
+            case LOSE_MESSAGES -> harness.lossProbability = step.argument / 200.0;
+            case PROPOSE -> propose(harness, server, step.argument);
             case STEP_DOWN -> {
                 if (hasLeader) {
-                    harness.call(leader, node -> node.stepDown(harness.now, a, -1L, harness.sink(leader)));
+                    harness.call(leader, node -> node.stepDown(harness.now, server, -1L, harness.sink(leader)));
                 }
             }
             case SNAPSHOT -> {
-                if (up) {
+                if (isUp) {
                     harness.call(
-                            a,
+                            server,
                             node -> node.snapshot(
-                                    harness.now, harness.server(a).chain.state(), true, harness.sink(a)));
+                                    harness.now, harness.server(server).chain.state(), true, harness.sink(server)));
                 }
             }
-            case HOLD_APPLIES -> harness.holdApplies(a, true);
-            case RELEASE_APPLIES -> harness.holdApplies(a, false);
+            case HOLD_APPLIES -> harness.holdApplies(server, true);
+            case RELEASE_APPLIES -> harness.holdApplies(server, false);
             case PAUSE -> {
-                if (up) {
-                    harness.call(a, node -> node.pauseApply(harness.now, harness.sink(a)));
+                if (isUp) {
+                    harness.call(server, node -> node.pauseApply(harness.now, harness.sink(server)));
                 }
             }
             case RESUME -> {
-                if (up) {
-                    harness.call(a, node -> node.resumeApply(harness.now, harness.sink(a)));
+                if (isUp) {
+                    harness.call(server, node -> node.resumeApply(harness.now, harness.sink(server)));
                 }
             }
             case ADD -> {
                 if (hasLeader) {
-                    harness.join(a, harness.node(leader).peers() | PeerSets.of(a));
-                    harness.call(leader, node -> node.proposeAddPeer(harness.now, a, harness.sink(leader)));
+                    harness.join(server, harness.node(leader).peers() | PeerSets.of(server));
+                    harness.call(leader, node -> node.proposeAddPeer(harness.now, server, harness.sink(leader)));
                 }
             }
             case REMOVE -> {
                 if (hasLeader) {
-                    harness.call(leader, node -> node.proposeRemovePeer(harness.now, a, harness.sink(leader)));
+                    harness.call(leader, node -> node.proposeRemovePeer(harness.now, server, harness.sink(leader)));
                 }
             }
             default -> throw new AssertionError(step);

@@ -12,17 +12,17 @@ final class RaftTestFormat {
 
     private RaftTestFormat() {}
 
-    static String peers(long set) {
+    static String peers(long peerSet) {
         StringBuilder text = new StringBuilder("{");
-        for (long remaining = set; remaining != 0; remaining &= remaining - 1) {
+        for (long remaining = peerSet; remaining != 0; remaining &= remaining - 1) {
             text.append(text.length() > 1 ? "," : "").append(Long.numberOfTrailingZeros(remaining));
         }
         return text.append('}').toString();
     }
 
-    static String names(long set) {
+    static String serverNames(long peerSet) {
         StringBuilder text = new StringBuilder();
-        for (long remaining = set; remaining != 0; remaining &= remaining - 1) {
+        for (long remaining = peerSet; remaining != 0; remaining &= remaining - 1) {
             text.append(text.length() > 0 ? "," : "").append(RaftHarness.name(Long.numberOfTrailingZeros(remaining)));
         }
         return text.toString();

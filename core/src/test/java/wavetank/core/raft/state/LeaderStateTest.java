@@ -29,15 +29,15 @@ class LeaderStateTest {
         state.acks().add(1, 2, 0);
         state.startCatchup(0, 2, 77, 1, 1);
         state.deactivate();
-        assertThat(state.invariant(false)).isTrue();
+        assertThat(state.assertInvariants(false)).isTrue();
         assertThat(state.deadline()).isEqualTo(NEVER);
         assertThat(state.acks().count(1, 0)).isZero();
     }
 
     @Test
-    void invariantDetectsProposalQueuedOnNonLeader() {
+    void invariantCheckFailsForProposalQueuedOnNonLeader() {
         state.proposals().add(TestOperation.command("a"));
-        assertThatThrownBy(() -> state.invariant(false)).hasMessageContaining("non-leader");
+        assertThatThrownBy(() -> state.assertInvariants(false)).hasMessageContaining("non-leader");
     }
 
     @Test

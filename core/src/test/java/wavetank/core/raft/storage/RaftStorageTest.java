@@ -19,9 +19,14 @@ class RaftStorageTest {
 
     private void append(long now, long term) {
         storage.syncIfDue(now);
-        long last = storage.log().last();
+        long lastIndex = storage.log().last();
         storage.log()
-                .append(term, 0, storage.log().termAt(last), last, TestOperation.batch("e" + term + "." + (last + 1)));
+                .append(
+                        term,
+                        0,
+                        storage.log().termAt(lastIndex),
+                        lastIndex,
+                        TestOperation.batch("e" + term + "." + (lastIndex + 1)));
     }
 
     private void truncate(long now, long index) {
@@ -70,9 +75,9 @@ class RaftStorageTest {
      */
     @Test
     void emptyPeerSetDiffersFromMissingPeerFile() {
-        assertThat(RaftStorage.bootstrap(0, 0).isEmpty()).isFalse();
+        assertThat(RaftStorage.bootstrap(0, 0).needsBootstrap()).isFalse();
         storage.wipe();
-        assertThat(storage.isEmpty()).isTrue();
+        assertThat(storage.needsBootstrap()).isTrue();
     }
 
     @Test
@@ -122,7 +127,7 @@ class RaftStorageTest {
         storage.log().markSynced();
         truncate(2, 1);
         assertThat(storage.powerOff(3, UnsyncedWritePolicy.TORN, -1L)).isZero();
-        assertThat(storage.firstUnreadable()).isZero();
+        assertThat(storage.firstUnreadableIndex()).isZero();
         assertThat(storage.lastIndex()).isEqualTo(1);
     }
 
@@ -139,13 +144,13 @@ class RaftStorageTest {
     void powerFailureRestoresStateOfLastSync(@ForAll @Size(max = 60) List<@IntRange(min = 0, max = 12) Integer> steps) {
         storage = RaftStorage.bootstrap(0b111, 3);
         storage.setSyncSchedule(0, new SyncSchedule(100, 100));
-        List<String> atLastSync = entries();
+        List<String> entriesAtLastSync = entries();
         long now = 0;
         long term = 1;
         for (int step : steps) {
             if (step == 0) {
                 now += 100 - now % 100;
-                atLastSync = entries();
+                entriesAtLastSync = entries();
             } else if (step <= 4) {
                 truncate(now, Math.max(0, storage.log().last() - step));
                 term++;
@@ -154,7 +159,7 @@ class RaftStorageTest {
             }
         }
         storage.powerOff(now, UnsyncedWritePolicy.LOSE, 0);
-        assertThat(entries()).isEqualTo(atLastSync);
+        assertThat(entries()).isEqualTo(entriesAtLastSync);
     }
 
     /** A reset, a snapshot from the leader and a second reset all happen between two syncs. */
@@ -180,30 +185,30 @@ class RaftStorageTest {
     @Property(tries = 1000)
     void powerFailureNeverMovesEntriesToOtherIndexes(
             @ForAll @Size(max = 60) List<@IntRange(min = 0, max = 16) Integer> steps,
-            @ForAll UnsyncedWritePolicy mode,
+            @ForAll UnsyncedWritePolicy policy,
             @ForAll long randomBits) {
         storage = RaftStorage.bootstrap(0b111, 3);
         storage.setSyncSchedule(0, new SyncSchedule(100, 100));
         long now = 0;
         long term = 1;
         for (int step : steps) {
-            long last = storage.log().last();
+            long lastIndex = storage.log().last();
             if (step == 0) {
                 now += 100 - now % 100;
             } else if (step <= 4) {
-                truncate(now, step == 4 ? 0 : Math.max(0, last - step));
+                truncate(now, step == 4 ? 0 : Math.max(0, lastIndex - step));
                 term++;
             } else if (step <= 6) {
-                storage.log().compactTo(Math.max(storage.log().first() - 1, last - step + 4));
+                storage.log().compactTo(Math.max(storage.log().first() - 1, lastIndex - step + 4));
             } else if (step == 7) {
-                storage.log().compactTo(last + step);
+                storage.log().compactTo(lastIndex + step);
             } else {
                 append(now, term);
             }
         }
-        long pending = storage.unsyncedCount(now);
-        long lost = storage.powerOff(now, mode, randomBits);
-        assertThat(lost).isBetween(0L, mode == UnsyncedWritePolicy.KEEP ? 0L : pending);
+        long unsyncedWrites = storage.unsyncedCount(now);
+        long lostEntries = storage.powerOff(now, policy, randomBits);
+        assertThat(lostEntries).isBetween(0L, policy == UnsyncedWritePolicy.KEEP ? 0L : unsyncedWrites);
         for (long index = storage.log().first(); index <= storage.log().last(); index++) {
             assertThat(storage.log().entriesAt(index))
                     .isEqualTo(TestOperation.batch("e" + storage.log().termAt(index) + "." + index));
@@ -236,6 +241,6 @@ class RaftStorageTest {
         storage.corruptLog(new FileCorruption.BitFlips(1, -1), () -> 0);
         storage.powerOff(12 * SECOND, UnsyncedWritePolicy.LOSE, 0);
         append(13 * SECOND, 1);
-        assertThat(storage.firstUnreadable()).isZero();
+        assertThat(storage.firstUnreadableIndex()).isZero();
     }
 }

@@ -97,7 +97,7 @@ public final class DiskController {
     /** Returns random numbers in [0, 1) that are independent of those used for stream files. */
     private DoubleSupplier randomNumbers(SimServer server, SimServer.StoredGroup stored) {
         long[] draw = {0};
-        long store = -1L - stored.storage().number();
+        long store = -1L - stored.storage().storeNumber();
         return () -> random.unit(RandomStream.DAMAGE, store << 32 | server.index(), draw[0]++, now());
     }
 

@@ -165,8 +165,8 @@ public final class SimServer extends Host {
         setState(finalState);
         List<String> unwrittenConsumers = disk.onProcessExit(finalState == ServerState.DOWN, runtime.now());
         for (StoredGroup stored : storedGroups()) {
-            if (!stored.storage().isFile()) {
-                stored.storage().loseMemory();
+            if (!stored.storage().isFileBacked()) {
+                stored.storage().loseLogAndSnapshot();
             }
             updateWriteFailure(stored.storage());
         }
@@ -183,7 +183,7 @@ public final class SimServer extends Host {
                 syncInterval == 0,
                 number -> random.bits(RandomStream.DISK, index(), -1 - number, now)));
         for (StoredGroup stored : storedGroups()) {
-            long draw = random.bits(RandomStream.DISK, index(), stored.storage().number(), now);
+            long draw = random.bits(RandomStream.DISK, index(), stored.storage().storeNumber(), now);
             boolean lostEntries = stored.storage().powerOff(now, unsyncedWrites, draw) > 0;
             if (lostEntries && !affectedGroups.contains(stored.group())) {
                 affectedGroups.add(stored.group());
@@ -238,7 +238,7 @@ public final class SimServer extends Host {
         storage.assignToDisk(storeCount++, isFileBacked);
         runtime.setStorage(runtime.getOrCreateGroup(group), index(), storage);
         updateWriteFailure(storage);
-        storage.setSyncSchedule(now, syncSchedule(storage.number(), now));
+        storage.setSyncSchedule(now, syncSchedule(storage.storeNumber(), now));
     }
 
     /** Sets whether the disk is full. All writes to a full disk fail. */
@@ -248,7 +248,7 @@ public final class SimServer extends Host {
     }
 
     private void updateWriteFailure(RaftStorage storage) {
-        storage.failWrites(storage.isFile() && disk.isFull() ? ServerDisk.NO_SPACE : null);
+        storage.failWrites(storage.isFileBacked() && disk.isFull() ? ServerDisk.NO_SPACE : null);
     }
 
     /** Starts or stops the sync timers. A stream's message store and its Raft log have separate timers. */
@@ -256,7 +256,7 @@ public final class SimServer extends Host {
         syncing = enabled;
         long now = runtime.now();
         for (StoredGroup stored : storedGroups()) {
-            stored.storage().setSyncSchedule(now, syncSchedule(stored.storage().number(), now));
+            stored.storage().setSyncSchedule(now, syncSchedule(stored.storage().storeNumber(), now));
         }
         disk.setSyncPolicy(now, (number, at) -> syncSchedule(-1 - number, at));
     }
@@ -274,7 +274,7 @@ public final class SimServer extends Host {
     /** Returns the groups whose logs are stored in files. */
     List<StoredGroup> fileBackedGroups() {
         return storedGroups().stream()
-                .filter(stored -> stored.storage().isFile())
+                .filter(stored -> stored.storage().isFileBacked())
                 .toList();
     }
 
@@ -294,7 +294,7 @@ public final class SimServer extends Host {
     List<String> storedGroupNames(boolean memoryOnly) {
         List<String> names = new ArrayList<>();
         for (StoredGroup stored : storedGroups()) {
-            if (!memoryOnly || !stored.storage().isFile()) {
+            if (!memoryOnly || !stored.storage().isFileBacked()) {
                 names.add(stored.group());
             }
         }

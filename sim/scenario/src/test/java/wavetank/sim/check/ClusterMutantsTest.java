@@ -69,8 +69,8 @@ class ClusterMutantsTest {
                             + " ? 1 : 0))")
             .with(
                     "server.replica.DirectGetService",
-                    "get.handle(call.request());",
-                    "get.handle(" + isActive("follower returns stale message") + " && !hosted.node.isLeader()"
+                    "handler.handle(call.request());",
+                    "handler.handle(" + isActive("follower returns stale message") + " && !hosted.node.isLeader()"
                             + " && server.env().now() % 2 == 0 ? new wavetank.core.api.ApiRequest.MessageGet(1, \"\", \"\") : call.request());")
             .with(
                     "consumer.PullRequestHandler",
@@ -79,13 +79,14 @@ class ClusterMutantsTest {
                             + " && node.memberOrNull().view().term() > 1)")
             .with(
                     "server.handler.StreamApi",
-                    "api.detailsPage(shown)",
+                    "api.listResponsePage(responsePage)",
                     "(" + isActive("endless stream list")
-                            + " ? new Page(all.size() + page.offset() + LIST_PAGE, page.offset(), LIST_PAGE) : api.detailsPage(shown))")
+                            + " ? new Page(assignments.size() + page.offset() + LIST_PAGE_SIZE, page.offset(), LIST_PAGE_SIZE)"
+                            + " : api.listResponsePage(responsePage))")
             .with(
                     "stream.PublishValidator",
-                    "if (parse(expected) != lastSeq) {",
-                    "if (!" + isActive("expected sequence ignored") + " && parse(expected) != lastSeq) {")
+                    "if (parseSequence(expected) != lastSeq) {",
+                    "if (!" + isActive("expected sequence ignored") + " && parseSequence(expected) != lastSeq) {")
             .with(
                     "consumer.ConsumerNode",
                     "        state.applyAck(ack,",

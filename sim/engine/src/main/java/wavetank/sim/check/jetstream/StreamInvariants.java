@@ -329,7 +329,7 @@ final class StreamInvariants implements ClusterObserver {
     boolean isExpiring() {
         return replicas.assignments().streams().stream()
                 .flatMap(stream -> replicas.mostAdvanced(stream).stream())
-                .anyMatch(replica -> replica.node().isExpiring());
+                .anyMatch(replica -> replica.node().hasExpiredMessages());
     }
 
     /**

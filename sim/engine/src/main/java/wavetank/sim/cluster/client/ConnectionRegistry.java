@@ -93,7 +93,7 @@ public final class ConnectionRegistry implements ServerSockets {
     }
 
     @Override
-    public List<ClosedClient> closed() {
+    public List<ClosedClient> closedClients() {
         return List.copyOf(closed);
     }
 

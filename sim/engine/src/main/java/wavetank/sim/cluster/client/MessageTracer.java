@@ -115,7 +115,7 @@ final class MessageTracer {
                 send(trace, trace.server(), server, trace.recordServerEgress(server), queues, List.of());
             }
         });
-        for (int gateway : process.gateways()) {
+        for (int gateway : process.outboundGatewayPeers()) {
             SortedMap<Integer, List<String>> clusterTargets = new TreeMap<>(targets);
             clusterTargets.keySet().removeIf(server -> !clusterOf(server).equals(clusterOf(gateway)));
             if (!clusterTargets.isEmpty()) {
