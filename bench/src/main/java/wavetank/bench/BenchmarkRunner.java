@@ -83,6 +83,6 @@ final class BenchmarkRunner {
                 return result.getSecondaryResults().get(name);
             }
         }
-        throw new IllegalStateException("no " + label);
+        throw new IllegalStateException("JMH reported no secondary result named " + label);
     }
 }

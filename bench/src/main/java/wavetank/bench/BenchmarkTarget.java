@@ -66,9 +66,10 @@ record BenchmarkTarget(
     /** Group sizes for elections and leadership transfers. */
     private static final int[] PEERS = {3, 5, 7};
 
-    /** Targets in millions of elections per second, by group size. */
+    /** Targets in millions of elections or leadership transfers per second, by group size. */
     private static final double[] ELECTION_RATES = {0.8, 0.4, 0.25};
 
+    /** The minimum speed-up over MicroRaft in elections and leadership transfers, by group size. */
     private static final double[] MICRO_RAFT_RATIOS = {4.3, 7.5, 11};
 
     /** Returns all targets in report order. */
@@ -203,7 +204,7 @@ record BenchmarkTarget(
         }
     }
 
-    /** Compares the rate with all invariant checks enabled to the rate without them. */
+    /** Adds the targets that compare the rate with all invariant checks enabled to the rate without them. */
     private static void checks(List<BenchmarkTarget> targets) {
         for (String workload : List.of("election", "entry", "idleSecond")) {
             targets.add(new BenchmarkTarget(

@@ -11,7 +11,7 @@ import org.openjdk.jmh.runner.RunnerException;
 
 /**
  * Runs the benchmark of each {@link BenchmarkTarget} and prints its rate, baseline and target. Rates are medians per
- * second of CPU time. Each baseline runs directly after its benchmark, so that both see the same machine load.
+ * second of CPU time, or of wall time in rows marked "(wall)". Each baseline runs directly after its benchmark, so that both see the same machine load.
  *
  * <pre>
  * java -cp bench/target/benchmarks.jar wavetank.bench.Report [-quick | -busy] [FILTER...]

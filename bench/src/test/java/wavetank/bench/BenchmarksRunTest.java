@@ -14,7 +14,7 @@ import org.openjdk.jmh.runner.options.VerboseMode;
 
 /** Smoke test that runs every benchmark briefly with its small parameter values. The scores are not meaningful. */
 class BenchmarksRunTest {
-    /** Expected results per class: benchmark methods times parameter combinations. */
+    /** The number of results expected from each benchmark class: its methods times its parameter combinations. */
     private static final int ELECTION = 2 * 3;
 
     private static final int LEADER_LOSS = 2 * 3;

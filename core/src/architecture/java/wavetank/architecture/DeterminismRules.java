@@ -78,7 +78,7 @@ public final class DeterminismRules {
                         "do input or output", access -> isOneOf(access.getTargetOwner(), FILES_AND_STREAMS)));
     }
 
-    /** Forbids the standard streams, environment variables and {@code System.exit}. */
+    /** Forbids the standard streams, the console, environment variables and {@code System.exit}. */
     public static ArchRule noConsole() {
         return classes()
                 .should(ForbiddenAccess.of(

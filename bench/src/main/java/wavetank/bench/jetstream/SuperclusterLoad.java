@@ -28,6 +28,7 @@ import wavetank.sim.scenario.file.ScenarioReader;
  */
 public final class SuperclusterLoad {
     private static final int CLUSTERS = 3;
+    private static final int SERVERS_PER_CLUSTER = 3;
     private static final int STREAMS = 1_000;
     private static final double NANOS_PER_SECOND = 1e9;
     private static final double MIB = 1 << 20;
@@ -56,10 +57,11 @@ public final class SuperclusterLoad {
         StringBuilder text = new StringBuilder(
                 """
                 scenario: a supercluster
-                clusters: [{name: C1, servers: 3}, {name: C2, servers: 3}, {name: C3, servers: 3}]
+                clusters: [{name: C1, servers: %1$s}, {name: C2, servers: %1$s}, {name: C3, servers: %1$s}]
                 meta leader: n1-c1
                 streams:
-                """);
+                """
+                        .formatted(SERVERS_PER_CLUSTER));
         for (int i = 0; i < streams; i++) {
             text.append("  - {name: S" + i + ", subjects: [s" + i + "], replicas: 3, placement: {cluster: C"
                     + (i % CLUSTERS + 1) + "}, consumers: [{name: A}, {name: B}, {name: C}]}\n");
@@ -84,14 +86,14 @@ public final class SuperclusterLoad {
      * clusters have leaders.
      */
     static void loseCluster(ScenarioRun run, int streams) {
-        List<SimServer> lost = run.cluster().servers().subList(0, CLUSTERS);
+        List<SimServer> lost = run.cluster().servers().subList(0, SERVERS_PER_CLUSTER);
         lost.forEach(run.cluster()::kill);
         run.cluster().loop().runUntil(run.cluster().now() + 30 * SECOND);
         require(run.inspector().leader(new GroupRef.Meta()).isPresent(), "no meta leader was elected");
         for (int i = 0; i < streams; i++) {
             boolean hasLeader =
                     run.inspector().leader(new GroupRef.Stream("S" + i)).isPresent();
-            require(hasLeader == (i % CLUSTERS != 0), "S" + i + " must have a leader exactly if its cluster is up");
+            require(hasLeader == (i % CLUSTERS != 0), "S" + i + " must have a leader if and only if its cluster is up");
         }
     }
 

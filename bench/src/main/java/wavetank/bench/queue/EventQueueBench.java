@@ -14,7 +14,7 @@ import wavetank.core.kernel.RandomStream;
 import wavetank.sim.loop.EventQueue;
 
 /**
- * Compares the timing wheel with a {@link PriorityQueue} in the hold model: each operation removes one event and
+ * Compares the timing wheel with a {@link PriorityQueue} at a constant queue size: each operation removes one event and
  * reschedules it. The delays resemble Raft traffic: 80% messages of 0.2 to 2.2 ms and 20% timers of 1 to 9 s.
  *
  * <p>Target: the wheel is faster with 100 or more pending events.
@@ -75,7 +75,7 @@ public class EventQueueBench extends BenchmarkDefaults {
     public long wheel() {
         Event event = wheel.poll(Micros.NEVER);
         if (event == null) {
-            throw new IllegalStateException("empty");
+            throw new IllegalStateException("the event queue is empty");
         }
         long time = event.time;
         event.time = time + delay();

@@ -33,7 +33,7 @@ public final class HeapFootprint {
     /** The classes that make up strings. */
     private static final Set<String> STRING_CLASSES = Set.of(String.class.getName(), byte[].class.getName());
 
-    /** Classes that use fewer bytes per group are not listed. */
+    /** The minimum bytes per group for a class to be listed. */
     private static final double MIN_REPORTED_BYTES = 0.5;
 
     private HeapFootprint() {}

@@ -33,7 +33,8 @@ public class LeaderLossBench extends SingleGroupBenchmark {
         } else {
             simulation.restart(lostLeader);
             RaftSimulations.awaitCaughtUp(simulation, group, lostLeader);
-            group.snapshot(group.leader()); // the leader is killed next and would otherwise replay its whole log
+            // The new leader is killed next. Without a snapshot, it would replay its whole log on restart.
+            group.snapshot(group.leader());
         }
     }
 

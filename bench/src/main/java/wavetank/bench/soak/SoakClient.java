@@ -114,7 +114,7 @@ final class SoakClient {
         }
     }
 
-    /** Returns a single subject, or occasionally a wildcard. */
+    /** Returns a random literal subject, or occasionally a wildcard. */
     private String randomSubject() {
         return random.nextInt(20) == 0 ? "soak.>" : "soak." + random.nextInt(SUBJECTS);
     }

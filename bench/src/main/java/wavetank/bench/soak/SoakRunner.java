@@ -12,7 +12,7 @@ import wavetank.sim.serve.ServedCluster;
 import wavetank.sim.serve.SessionRecording;
 
 /**
- * Soak test of a served cluster. Well-behaved and misbehaving clients run while servers are killed, stopped, paused and
+ * Soak test of a {@link ServedCluster}. Well-behaved and misbehaving clients run while servers are killed, stopped, paused and
  * isolated. It prints the live heap and the slowest control command ten times, and fails if the heap keeps growing.
  *
  * <pre>
@@ -86,7 +86,7 @@ public final class SoakRunner {
             heaps.add(heapMebibytes());
             System.out.printf(
                     Locale.ROOT,
-                    "%4d s  heap %5.1f MiB  connections %,7d  messages %,10d  faults %4d  slowest command %.0f ms  %s%n",
+                    "%4d s  heap %5.1f MiB  connections %,7d  commands %,10d  faults %4d  slowest control command %.0f ms  %s%n",
                     seconds * i / REPORT_COUNT,
                     heaps.get(i - 1),
                     clients.stream().mapToLong(SoakClient::connections).sum(),

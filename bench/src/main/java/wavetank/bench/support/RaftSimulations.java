@@ -47,7 +47,7 @@ public final class RaftSimulations {
         }
     }
 
-    /** Runs until the group's election count differs from {@code elections}. */
+    /** Runs until the group elects a leader, that is, until its election count differs from the given count. */
     public static void awaitElection(RaftSimulation simulation, RaftSimulationGroup group, long elections) {
         long limit = simulation.now() + TIMEOUT;
         while (group.elections() == elections) {
@@ -65,7 +65,7 @@ public final class RaftSimulations {
         awaitCaughtUp(simulation, group, oldLeader);
     }
 
-    /** Proposes one append entry and runs until all {@code peers} have applied it. */
+    /** Proposes one batch of entries and runs until all {@code peers} have applied it. */
     public static void replicate(RaftSimulation simulation, RaftSimulationGroup group, EntryBatch entries, int peers) {
         long applied = group.applied();
         if (!group.proposeBatch(entries)) {

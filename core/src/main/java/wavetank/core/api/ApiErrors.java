@@ -446,7 +446,10 @@ public final class ApiErrors {
         return new ApiError(400, 10071, "wrong last sequence: " + seq);
     }
 
-    /** Returns the error for a failed store, with a reason such as {@code maximum messages exceeded}. */
+    /**
+     * Returns the error for a message that could not be stored, with a reason such as
+     * {@code maximum messages exceeded}.
+     */
     public static ApiError storeFailed(String detail) {
         return new ApiError(503, 10077, detail);
     }

@@ -50,10 +50,10 @@ public sealed interface ApiResponse {
             Page page, List<ConsumerInfo> consumers, List<String> missing, SortedMap<String, String> offline)
             implements ApiResponse {}
 
-    /** {@code {"type":…,"success":true}}. */
+    /** A response that only reports success: {@code {"type":…,"success":true}}. */
     record Success(String type) implements ApiResponse {}
 
-    /** {@code {"type":…,"initiated":true}}. */
+    /** A response that only reports that an operation has started: {@code {"type":…,"initiated":true}}. */
     record Initiated(String type) implements ApiResponse {}
 
     /** The response to a backup request, sent before the data. */
@@ -111,7 +111,7 @@ public sealed interface ApiResponse {
      */
     record FlowAck(long seq, int messages) implements PublishResponse {}
 
-    /** A gap in a fast batch: message {@code seq} arrived where {@code expected} was due. */
+    /** A gap in a fast batch: message {@code seq} arrived instead of message {@code expected}. */
     record FlowGap(long expected, long seq) implements PublishResponse {}
 
     /** The rejection of one message of a fast batch. */

@@ -38,7 +38,7 @@ public final class BackupSender {
         }
     }
 
-    /** Time that the client is given to subscribe after the response to its request. */
+    /** Time in virtual µs that the client has to subscribe after the response to its backup request. */
     private static final long INTEREST_TIMEOUT = 2 * SECOND;
 
     /** NATS {@code defaultSnapshotAckTimeout}. */
@@ -91,7 +91,10 @@ public final class BackupSender {
         }
     }
 
-    /** Defers the check, because an interest listener must not be removed while it is being notified. */
+    /**
+     * Schedules {@link #checkInterest} instead of calling it, because an interest listener must not be removed while it
+     * is being notified.
+     */
     private void onInterestChanged() {
         env.scheduler().schedule(0, this::checkInterest);
     }
@@ -138,7 +141,7 @@ public final class BackupSender {
         }
     }
 
-    /** Ends the transfer if nothing has been sent since the given chunk. */
+    /** Ends the transfer with status 408 if no chunk has been sent after the given one. */
     private void onAckTimeout(int chunkNumber) {
         if (chunkNumber == sent) {
             finish("408", "No Flow Response");

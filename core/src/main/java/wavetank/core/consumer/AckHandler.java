@@ -6,7 +6,8 @@ import wavetank.core.api.Inbox;
 import wavetank.core.api.Outbox;
 
 /**
- * Handler for client acknowledgments, which also confirms those that have a reply subject (NATS {@code processAck}).
+ * Handler for client acknowledgments (NATS {@code processAck}). If an acknowledgment has a reply subject, the handler
+ * sends a confirmation to it.
  */
 final class AckHandler {
     private final ConsumerNode node;

@@ -28,7 +28,7 @@ import wavetank.core.stream.store.StreamStore;
  * for one term of leadership.
  */
 final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.ActivitySource {
-    /** Maximum message size of a stream that sets none (NATS {@code MAX_PAYLOAD_SIZE}). */
+    /** Maximum message size in bytes for a stream that configures no limit (NATS {@code MAX_PAYLOAD_SIZE}). */
     private static final int DEFAULT_MAX_MESSAGE_BYTES = 1 << 20;
 
     private static final long JITTER_MIN = 100 * MILLISECOND;
@@ -281,7 +281,7 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
     }
 
     private void send(UncommittedDeliveries.Message message) {
-        // A pull delivery that might be routed over a gateway counts as delivered.
+        // With gateways, a pull delivery counts as delivered even if no subscriber is known.
         boolean isDelivered = env.outbox().deliver(message.to(), message.delivery())
                 || config.isPull() && env.outbox().hasGateways();
         if (!isDelivered) {

@@ -32,7 +32,9 @@ import wavetank.core.stream.store.StreamStore;
  * {@link ConsumerState}. While it is the leader, a {@link ConsumerLeader} delivers messages.
  */
 public final class ConsumerNode implements StateMachine, PendingMessages.ChangeListener, PinnedClient.Listener {
-    /** The term of an unreplicated consumer. The first leader of a Raft group has the next term. */
+    /**
+     * The term of an unreplicated consumer. After a scale-up, the first Raft leader is elected in the following term.
+     */
     private static final long UNREPLICATED_TERM = 0;
 
     /** The advisory reason for a pending message that was deleted from the stream. */
@@ -125,9 +127,9 @@ public final class ConsumerNode implements StateMachine, PendingMessages.ChangeL
     }
 
     /**
-     * Makes the consumer start at sequence 1. nats-server persists no start sequence for a consumer that is configured
-     * with replicas but runs without them (NATS {@code selectStartingSeqNo}, {@code readStoredState}; observed on a
-     * real server).
+     * Makes the consumer start at sequence 1 regardless of its deliver policy. This reproduces nats-server, which
+     * persists no start sequence for a consumer that is configured with replicas but runs without them (NATS
+     * {@code selectStartingSeqNo}, {@code readStoredState}; observed on a real server).
      */
     public void forceStartAtFirstSeq() {
         startsAtFirstSeq = true;
@@ -227,8 +229,8 @@ public final class ConsumerNode implements StateMachine, PendingMessages.ChangeL
     }
 
     /**
-     * Returns the info captured when this replica became the leader, before any delivery. Later calls return the
-     * current info (NATS {@code initialInfo}).
+     * On the first call, returns the info captured when this replica became the leader, before any delivery. Later
+     * calls return the current info (NATS {@code initialInfo}).
      */
     public ConsumerInfo initialInfo(@Nullable ClusterInfo cluster, ConsumerConfig reportedConfig) {
         ConsumerInfo first = initialInfo;
@@ -499,7 +501,9 @@ public final class ConsumerNode implements StateMachine, PendingMessages.ChangeL
         }
     }
 
-    /** Applies a reset. On an interest stream, the consumer releases all messages before its new start. */
+    /**
+     * Applies a reset. On a stream with interest retention, all messages before the new start count as acknowledged.
+     */
     private void applyReset(ConsumerOp.Reset reset, @Nullable ConsumerLeader leader) {
         state.resetTo(reset.nextSeq());
         if (leader != null) {

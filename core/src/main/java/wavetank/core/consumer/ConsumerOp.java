@@ -8,8 +8,8 @@ public sealed interface ConsumerOp extends Operation {
     /**
      * The {@code count}-th delivery of a message. A count above the consumer's maximum stops redelivery.
      *
-     * @param timeMicros the start of the ack wait for a future leader: the time at which the message was stored,
-     *     unless the client has since extended the wait
+     * @param timeMicros the time from which a future leader measures the ack wait: when the message was stored,
+     *     unless the client has extended the wait
      */
     record Delivered(long consumerSeq, long streamSeq, int count, long timeMicros) implements ConsumerOp {
         private static final int TIMESTAMP_BYTES = 9;

@@ -18,7 +18,7 @@ import wavetank.core.kernel.WallClock;
  * {@code consumerFileStore}, {@code consumerMemStore}).
  */
 public final class ConsumerState {
-    /** A delivered message that has been awaiting acknowledgment since {@code timeMicros}. */
+    /** A delivered message that is awaiting acknowledgment. Its ack wait started at {@code timeMicros}. */
     public record Pending(long consumerSeq, long timeMicros) {}
 
     private long deliveredConsumer;

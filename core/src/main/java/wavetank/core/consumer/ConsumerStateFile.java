@@ -109,7 +109,7 @@ public final class ConsumerStateFile {
         }
     }
 
-    /** NATS {@code decodeConsumerState}. */
+    /** The decoder of the file format (NATS {@code decodeConsumerState}). */
     private static final class Reader {
         private final byte[] bytes;
         private final long epoch;

@@ -21,7 +21,10 @@ final class NumPendingCounter {
     /** Whether recounts include only the last message of each subject (NATS {@code calculateNumPending}). */
     private boolean countsLastPerSubject;
 
-    /** Can be negative if the consumer was notified of more removals than stores. */
+    /**
+     * The number of undelivered messages. It can be negative if the consumer was notified of more removed messages than
+     * stored ones.
+     */
     private long count = UNCOUNTED;
 
     /** The stream's last sequence at the last recount (NATS {@code npf}). */
@@ -47,8 +50,8 @@ final class NumPendingCounter {
     }
 
     /**
-     * Invalidates the count. The recount is deferred to the next read, except with the last-per-subject policy, where a
-     * later message would displace one that counts now.
+     * Invalidates the count. The recount is deferred to the next read. With the last-per-subject policy it runs
+     * immediately, because a message stored in the meantime would change the result.
      */
     void recount(long nextSeq) {
         count = UNCOUNTED;
@@ -74,8 +77,8 @@ final class NumPendingCounter {
     }
 
     /**
-     * Returns the count capped at what the store can still hold, because new messages may have been counted twice (NATS
-     * {@code checkNumPending}).
+     * Returns the count, capped at the number of stored messages and of remaining sequences, because new messages may
+     * have been counted twice (NATS {@code checkNumPending}).
      */
     long getChecked(long nextSeq) {
         long last = store.lastSeq();

@@ -49,7 +49,7 @@ final class PendingMessages {
     /** A message that is due for its {@code count}-th delivery. */
     record NextMessage(StoredMessage message, int count) {}
 
-    /** A delivered message that is awaiting acknowledgment. */
+    /** A delivered message that is awaiting acknowledgment. {@code since} is the start of its ack wait. */
     record PendingMessage(long streamSeq, long consumerSeq, int deliveries, long since) {}
 
     private static final class PendingEntry {
@@ -393,7 +393,7 @@ final class PendingMessages {
         return AckOutcome.SUBMITTED;
     }
 
-    /** NATS {@code moveAckFloor}. */
+    /** Advances the ack floors after a message has left the pending set (NATS {@code moveAckFloor}). */
     private void advanceAckFloor(long consumerSeq, long streamSeq) {
         if (pending.isEmpty()) {
             floorConsumer = nextConsumerSeq - 1;
@@ -444,8 +444,9 @@ final class PendingMessages {
     }
 
     /**
-     * Queues overdue messages for redelivery and drops those at the delivery limit. Nothing is ever overdue without an
-     * ack wait, as with flow control acknowledgments or a mirror that requests missed messages itself.
+     * Queues overdue messages for redelivery and drops those at the delivery limit. Does nothing if the consumer has no
+     * ack wait, which is the case with flow control acknowledgments and for a mirror that requests missed messages
+     * itself.
      */
     void checkPending(long now) {
         if (config.ackWaitNanos() == 0) {
@@ -494,7 +495,8 @@ final class PendingMessages {
 
     /**
      * Stops redelivery and returns true if the message has reached the delivery limit (NATS {@code hasMaxDeliveries}).
-     * As in NATS, this catches only a limit of one delivery; higher limits are enforced at the next redelivery.
+     * As in NATS, the check compares the redelivery count (at least 1) with the limit, so it triggers only for a limit
+     * of one delivery. Higher limits are enforced at the next redelivery.
      */
     private boolean dropIfMaxDeliveries(long seq) {
         int count = Math.max(1, redeliveryCount(seq));

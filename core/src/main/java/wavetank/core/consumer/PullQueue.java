@@ -174,8 +174,8 @@ final class PullQueue {
     }
 
     /**
-     * Returns whether the request can receive the message, and removes the request if not. If {@code isUnpinned} is
-     * set, the client is pinned first, even if it has unsubscribed.
+     * Returns whether the request can receive the message, and removes the request if not. If the group has no pinned
+     * client yet, this request's client is pinned first, even if it has unsubscribed.
      */
     private boolean tryAccept(PullRequest request, int bytes, boolean isUnpinned) {
         if (isUnpinned) {
@@ -219,7 +219,10 @@ final class PullQueue {
                 || minAckPending > 0 && context.ackPending() >= minAckPending;
     }
 
-    /** Charges a message to the first request. If it needs more, it moves behind the other requests of its priority. */
+    /**
+     * Charges a message to the first request. If the request is still unfilled, it moves behind the other requests of
+     * its priority.
+     */
     private PullRequest assign(PullRequest first, int bytes) {
         if (first.remainingBytes > 0) {
             first.remainingBytes -= bytes;

@@ -129,8 +129,8 @@ final class PullRequestHandler implements PullQueue.Callbacks {
     }
 
     /**
-     * Sends due heartbeats and timeouts. This runs before the consumer advances, so that heartbeats report its earlier
-     * position.
+     * Sends due heartbeats and timeouts. The leader calls this before delivering more messages, so that heartbeats
+     * report the position before those deliveries.
      */
     void checkDeadlines() {
         if (queue.deadline() <= env.now()) {

@@ -26,7 +26,10 @@ final class ReplayPacer {
         return delay > Micros.MILLISECOND ? delay : 0;
     }
 
-    /** Ends pacing if the consumer has become idle past the last of the original messages. */
+    /**
+     * Ends pacing if the consumer is idle and {@code nextSeq} is beyond the messages that were stored when delivery
+     * began.
+     */
     void onIdle(long nextSeq) {
         isFinished |= nextSeq > lastSeq;
     }

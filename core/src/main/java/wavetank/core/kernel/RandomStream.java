@@ -8,9 +8,9 @@ package wavetank.core.kernel;
 public enum RandomStream {
     /** Message latency. Keys: group, link, departure time. */
     LATENCY(1),
-    /** Timer delay. Keys: group, peer, time at which the timer was set. */
+    /** Election timeout. Keys: group, peer, time at which the timer was set. */
     ELECTION_TIMEOUT(2),
-    /** Timer delay. Keys: group, peer, time at which the timer was set. */
+    /** Delay before a requested campaign. Keys: group, peer, time at which the timer was set. */
     CAMPAIGN(3),
     /** The target of a leadership transfer. Keys: group, peer, time. */
     STEP_DOWN_TARGET(4),

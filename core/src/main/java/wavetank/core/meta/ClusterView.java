@@ -28,7 +28,7 @@ public interface ClusterView {
     /** Returns a server's cluster, or an empty string if the server is unknown. */
     String clusterOf(int peer);
 
-    /** Returns whether the server is standalone, in which case every group has one member. */
+    /** Returns whether this is a standalone server, in which case every group has one member. */
     boolean isStandalone();
 
     /** Returns whether the meta leader itself runs a Raft node of the stream. */

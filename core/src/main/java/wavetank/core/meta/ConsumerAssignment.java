@@ -53,8 +53,8 @@ public record ConsumerAssignment(
     }
 
     /**
-     * Returns the error with which the assigned servers fail to create the consumer, or null. In a cluster they find it
-     * only after the assignment has committed (NATS {@code addConsumerWithAssignment}).
+     * Returns the error with which the assigned servers fail to create the consumer, or null. In a cluster, they detect
+     * the error only after the assignment has committed (NATS {@code addConsumerWithAssignment}).
      */
     public @Nullable ApiError creationError() {
         if (config.durableName().length() > StreamConfigValidator.MAX_NAME) {

@@ -34,7 +34,7 @@ public final class ConsumerPlanner {
 
     /**
      * Returns a consumer's replica count (NATS {@code replicas}). By default it is 1 for an ephemeral consumer of a
-     * limits stream, and otherwise the stream's count.
+     * stream with limits retention, and otherwise the stream's count.
      */
     public static int replicas(ConsumerConfig consumer, StreamConfig stream) {
         int configured = consumer.numReplicas();

@@ -111,7 +111,10 @@ final class GroupFactory {
                 clusterView.maxHaAssets());
     }
 
-    /** Sets the preferred leader: a random online peer, or any peer if none is online (NATS {@code setPreferred}). */
+    /**
+     * Sets the preferred leader: the one that {@link ClusterView#preferredLeader} names if it is a member, else a
+     * random online peer, or a random peer if none is online (NATS {@code setPreferred}).
+     */
     GroupAssignment withPreferred(GroupAssignment group) {
         if (group.peers().size() == 1) {
             return group.withPreferred(group.peers().get(0));

@@ -103,9 +103,9 @@ public sealed interface MetaEntry extends Operation {
      * A group leader's request to advance a {@link ReplicaHandoff}.
      *
      * @param consumer consumer name, or empty for the stream's own group
-     * @param group the assignment that the leader acted on; the entry is ignored if it is outdated
-     * @param next equal to {@code group} if the group's log has removed the leaving peers, or the target peers if a
-     *     move has caught up
+     * @param group the assignment that the leader acted on; the entry is ignored if that assignment is outdated
+     * @param next equal to {@code group} if the group's log has removed the leaving peers, or the target group if
+     *     the new peers of a move have caught up
      */
     record CompleteHandoff(String account, String stream, String consumer, GroupAssignment group, GroupAssignment next)
             implements MetaEntry {

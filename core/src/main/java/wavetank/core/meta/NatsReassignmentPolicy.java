@@ -12,8 +12,8 @@ import wavetank.core.raft.RaftView;
  */
 public final class NatsReassignmentPolicy implements ReassignmentPolicy {
     /**
-     * Replaces the peer within the group's cluster. Without a replacement the group shrinks, but only if the meta
-     * leader itself runs one of its nodes (NATS {@code remapStreamAssignment}).
+     * Replaces the peer with another server of the same cluster. If there is none, the group shrinks, but only if it is
+     * replicated and the meta leader itself runs one of its Raft nodes (NATS {@code remapStreamAssignment}).
      */
     @Override
     public PeerRemoval removePeer(ClusterView clusterView, StreamAssignment stream, int peer) {

@@ -6,8 +6,8 @@ import wavetank.core.raft.RaftView;
 
 /**
  * The protocol by which a stream or consumer changes its servers. A server chooses one implementation when it starts:
- * {@link NatsReassignmentPolicy} reproduces nats-server, and {@link TextbookReassignmentPolicy} never gives up a
- * replica before the group's own log has removed it. Implementations are stateless.
+ * {@link NatsReassignmentPolicy} reproduces nats-server, and {@link TextbookReassignmentPolicy} never deletes a replica
+ * before the group's own log has removed it. Implementations are stateless.
  */
 public interface ReassignmentPolicy {
     /**

@@ -11,7 +11,7 @@ import wavetank.core.api.stream.StreamConfig;
  * @param client the client that requested it
  * @param syncSubject subject for catch-up requests, {@code $JSC.SYNC.<id>}
  * @param reply inbox for the response
- * @param isRestored whether the first leader has to receive a backup; false in all later assignments
+ * @param isRestored whether the stream's first leader must restore it from a backup; false in all later assignments
  */
 public record StreamAssignment(
         ClientInfo client,

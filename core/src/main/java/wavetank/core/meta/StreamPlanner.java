@@ -390,7 +390,7 @@ public final class StreamPlanner {
         return renameIfNeeded(current.withPeers(peers).withPreferred(RaftView.NO_PEER), current);
     }
 
-    /** Gives the group a new name if it changes between one peer and several. */
+    /** Gives the group a new name if it grows from one peer to several, or shrinks from several to one. */
     private GroupAssignment renameIfNeeded(GroupAssignment group, GroupAssignment before) {
         boolean single = !group.isReplicated() || !before.isReplicated();
         return single && group.isReplicated() != before.isReplicated()

@@ -95,7 +95,10 @@ public final class TextbookReassignmentPolicy implements ReassignmentPolicy {
         return ReplicaHandoff.resolve(state, committed);
     }
 
-    /** Returns true once the node has a leader and has applied its whole log, which ends in the current term. */
+    /**
+     * Returns true once the meta node knows a leader and has applied its whole log, and the last entry is from the
+     * current term.
+     */
     @Override
     public boolean canTrustAssignments(RaftView meta) {
         return meta.leader() != RaftView.NO_PEER

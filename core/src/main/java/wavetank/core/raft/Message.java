@@ -11,13 +11,16 @@ import wavetank.core.raft.log.EntryBatch;
  * immutable, printable equivalent.
  */
 public class Message extends Event {
-    /** Live append entry. Uses term, commit, prevTerm, prevIndex and entries, which are empty in a heartbeat. */
+    /**
+     * Append entry that is broadcast to the group, as opposed to a catch-up entry. Uses term, commit, prevTerm,
+     * prevIndex and entries, which are empty in a heartbeat.
+     */
     public static final byte APPEND_ENTRY = 1;
 
-    /** Catch-up append entry. Uses the fields of a live entry, inbox and leaderTerm. */
+    /** Catch-up append entry. Uses the fields of {@link #APPEND_ENTRY}, plus inbox and leaderTerm. */
     public static final byte CATCHUP_ENTRY = 2;
 
-    /** Uses term, index and success. A non-zero inbox requests a catch-up. */
+    /** Response to an append entry. Uses term, index and success. A non-zero inbox requests a catch-up. */
     public static final byte APPEND_RESPONSE = 3;
 
     /** Uses term, and prevTerm and prevIndex for the candidate's last entry. */

@@ -20,7 +20,10 @@ final class RaftHealth {
         return Math.max(0, node.commit() - node.replicated(peer));
     }
 
-    /** NATS {@code Peers()}. */
+    /**
+     * Returns whether this node considers the peer current. A leader requires zero lag; any other node counts only
+     * itself and a leader with recent contact (NATS {@code Peers()}).
+     */
     static boolean isPeerCurrent(RaftView node, int peer, long now) {
         if (peer == node.self()) {
             return true;
@@ -31,18 +34,24 @@ final class RaftHealth {
         return peer == node.leader() && hasRecentContact(node, peer, now);
     }
 
-    /** NATS {@code Current()}. */
+    /**
+     * Returns whether the node is the leader, or an up-to-date follower that has applied all commits (NATS
+     * {@code Current()}).
+     */
     static boolean isCurrent(RaftView node, long now) {
         return isReady(node, now) && (node.role() == Role.LEADER || node.commit() == node.applied());
     }
 
-    /** NATS {@code Healthy()}. Uses progress in the recent past instead of waiting for it. */
+    /**
+     * Returns whether the node is current or has just applied an entry (NATS {@code Healthy()}). NATS waits for
+     * progress, whereas this method looks at the recent past.
+     */
     static boolean isHealthy(RaftView node, long now) {
         return isCurrent(node, now)
                 || (isReady(node, now) && node.applied() > 0 && now - node.appliedAt() <= PROGRESS_WINDOW);
     }
 
-    /** NATS {@code Quorum()}. */
+    /** Returns whether the node and the peers recently in contact with it form a quorum (NATS {@code Quorum()}). */
     static boolean hasQuorum(RaftView node, long now) {
         int reachable = 0;
         for (long remaining = node.peers(); remaining != 0; remaining &= remaining - 1) {

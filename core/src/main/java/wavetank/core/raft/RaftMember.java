@@ -16,7 +16,7 @@ public interface RaftMember {
 
     /**
      * Proposes an operation (NATS {@code Propose}). Returns false if this node is not the leader of {@code term} or has
-     * stepped down because it is overrun.
+     * stepped down because its backlog of uncommitted or unapplied entries is too large.
      */
     boolean propose(long term, Operation operation);
 
@@ -75,7 +75,10 @@ public interface RaftMember {
     /** Assigns and replicates the peer set if this node is the leader (NATS {@code ProposeKnownPeers}). */
     void proposeKnownPeers(long peers);
 
-    /** Sets the cluster size, to at least 2, if no leader has been known yet (NATS {@code AdjustBootClusterSize}). */
+    /**
+     * Sets the cluster size, with a minimum of 2, unless the node has already known a leader (NATS
+     * {@code AdjustBootClusterSize}).
+     */
     void adjustBootClusterSize(int clusterSize);
 
     /** Defers commits until {@link #resumeApply}. A leader steps down first (NATS {@code PauseApply}). */
@@ -84,7 +87,8 @@ public interface RaftMember {
     void resumeApply();
 
     /**
-     * Pauses and redelivers the last snapshot (NATS {@code DrainAndReplaySnapshot}). Returns false if there is none.
+     * Pauses applying and delivers the last snapshot to the state machine again (NATS {@code DrainAndReplaySnapshot}).
+     * Returns false if there is no snapshot.
      */
     boolean drainAndReplaySnapshot();
 

@@ -83,8 +83,8 @@ public interface RaftView {
     long peers();
 
     /**
-     * Returns the peer set assigned by the state machine. It equals {@link #peers()} except in {@code textbook}, where
-     * it is 0 until a set is assigned.
+     * Returns the peer set assigned by the state machine. It equals {@link #peers()} except in the {@code textbook}
+     * profile, where it is 0 until a set is assigned.
      */
     long desiredPeers();
 

@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import wavetank.core.raft.Role;
 
-/** Classes that each violate an architecture rule. They are analyzed but never run. */
+/** Classes that each violate an architecture rule, and one that violates none. They are analyzed but never run. */
 @SuppressWarnings("all")
 final class CoreRuleViolators {
     private CoreRuleViolators() {}

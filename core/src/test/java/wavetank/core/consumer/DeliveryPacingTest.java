@@ -15,11 +15,11 @@ final class DeliveryPacingTest {
         FlowControl flow = new FlowControl();
         assertThat(flow.onSent(MEBIBYTE, false)).isFalse();
         assertThat(flow.onSent(1, false)).isTrue();
-        flow.onRequestSent("here");
+        flow.onRequestSent("$JS.FC.current");
         assertThat(flow.onSent(MEBIBYTE, false)).isFalse();
         assertThat(flow.isStalled()).isTrue();
-        assertThat(flow.onResponse("there")).isFalse();
-        assertThat(flow.onResponse("here")).isTrue();
+        assertThat(flow.onResponse("$JS.FC.other")).isFalse();
+        assertThat(flow.onResponse("$JS.FC.current")).isTrue();
         assertThat(flow.isStalled()).isFalse();
     }
 
@@ -27,8 +27,8 @@ final class DeliveryPacingTest {
     void windowGrowsWithEachResponse() {
         FlowControl flow = new FlowControl();
         for (int i = 0; i < 4; i++) {
-            flow.onRequestSent("here");
-            flow.onResponse("here");
+            flow.onRequestSent("$JS.FC.current");
+            flow.onResponse("$JS.FC.current");
         }
         assertThat(flow.onSent(16 * MEBIBYTE, false)).isFalse();
         assertThat(flow.onSent(1, false)).isTrue();

@@ -169,7 +169,7 @@ final class PendingMessagesTest implements PendingMessages.ChangeListener {
 
     @Test
     void pushConsumerRetriesUndeliveredMessageAfterAckWait() {
-        config.deliverSubject("here");
+        config.deliverSubject("deliver");
         restart();
         deliverAll();
         pending.markUndelivered(2);

@@ -79,7 +79,7 @@ class ReplicaHandoffTest {
         assertThat(apply(completeHandoff(last)).isReplicated()).isFalse();
     }
 
-    /** Otherwise the two empty new peers could elect one of themselves. */
+    /** If all three peers bootstrapped together, the two empty new peers could elect a leader without the data. */
     @Test
     void soleReplicaBootstrapsScaledUpGroup() {
         assign(group("S-R1F-a", 2));

@@ -89,7 +89,7 @@ public record ConsumerConfig(
         return filterSubject.isEmpty() ? List.of() : List.of(filterSubject);
     }
 
-    /** Returns the pause deadline, or {@link ApiTime#ZERO} if the consumer has never been paused. */
+    /** Returns the pause deadline, or {@link ApiTime#ZERO} if none is set. */
     public Instant pauseEnd() {
         Instant until = pauseUntil;
         return until == null ? ApiTime.ZERO : until;

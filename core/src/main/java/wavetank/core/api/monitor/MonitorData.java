@@ -41,7 +41,10 @@ public sealed interface MonitorData
     /** A response that consists of the envelope only, such as the response to a kick request. */
     record NoData() implements MonitorData {}
 
-    /** Traffic in one direction, in total and by connection type. The remainder is client traffic. */
+    /**
+     * Traffic in one direction: the total and the shares of gateways, routes and leaf nodes. The remainder is client
+     * traffic.
+     */
     record Traffic(DataStats all, DataStats gateways, DataStats routes, DataStats leafNodes) {
         public static final Traffic NONE = new Traffic(DataStats.NONE, DataStats.NONE, DataStats.NONE, DataStats.NONE);
     }

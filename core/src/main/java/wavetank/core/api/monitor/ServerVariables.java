@@ -40,7 +40,7 @@ public record ServerVariables(
         List<String> tags,
         String systemAccount)
         implements MonitorData {
-    /** Connection limits. Timeouts are in seconds and sizes in bytes. */
+    /** Connection limits. {@code authTimeout} and {@code tlsTimeout} are in seconds, and sizes are in bytes. */
     public record Limits(
             int maxConnections,
             long pingIntervalNanos,

@@ -241,6 +241,7 @@ public final class SubjectMapping {
         return reject("wildcard index out of range", isLiteral ? text : text + ": [" + index + "]");
     }
 
+    /** Returns a placeholder token for a destination whose error has already been recorded. */
     private static Token reject() {
         return (subject, captures) -> "";
     }

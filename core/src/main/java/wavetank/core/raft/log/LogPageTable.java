@@ -17,7 +17,7 @@ final class LogPageTable {
     /** The page number of the first element of {@link #pages}. */
     private long firstPageNumber;
 
-    /** Returns the page that contains {@code index}, which must be paged. */
+    /** Returns the page that contains {@code index}. The table must have that page. */
     LogPage at(long index) {
         return pages.get((int) (LogPage.numberOf(index) - firstPageNumber));
     }

@@ -245,7 +245,10 @@ public final class RaftLog {
         return last - durableLast + (truncatedTail == null ? 0 : 1);
     }
 
-    /** Returns whether the first {@code kept} unsynced writes end with an entry and not with the truncation. */
+    /**
+     * Returns whether an appended entry is among the first {@code kept} unsynced writes. An unsynced truncation counts
+     * as the first write.
+     */
     public boolean keepsUnsyncedEntry(long kept) {
         return kept > (truncatedTail == null ? 0 : 1);
     }
@@ -256,7 +259,7 @@ public final class RaftLog {
     }
 
     /**
-     * Simulates a power failure that only the first {@code kept} unsynced writes survive.
+     * Simulates a power failure after which only the first {@code kept} unsynced writes remain.
      *
      * @return the number of entries lost
      */

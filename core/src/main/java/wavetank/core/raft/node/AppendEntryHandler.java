@@ -132,7 +132,10 @@ final class AppendEntryHandler {
         node.members.recordContact(sender, now);
     }
 
-    /** Pauses or resumes the quorum according to the apply backlog. Returns true if the entry must be dropped. */
+    /**
+     * Returns true if the entry must be dropped because the apply backlog is too large. NATS calls this state "quorum
+     * paused", because the follower stops acknowledging entries.
+     */
     private static boolean dropIfOverrun(RaftState node, RaftEffects out) {
         boolean overrun = node.overrun.isOverrun(node.progress.effectiveCommit() - node.progress.effectiveApplied());
         if (overrun != node.overrun.isQuorumPaused()) {
@@ -162,8 +165,8 @@ final class AppendEntryHandler {
     // ---- accepting an entry
 
     /**
-     * Stores the entry, updates the commit index and acknowledges a live entry. Catch-up entries must not count towards
-     * a quorum.
+     * Stores the entry, updates the commit index and acknowledges a live entry. Catch-up entries are not acknowledged,
+     * because they must not count towards a quorum.
      */
     private static void accept(RaftState node, long now, Message message, boolean live, RaftEffects out) {
         EntryBatch entries = message.batch();

@@ -46,7 +46,8 @@ final class CatchupHandler {
     }
 
     /**
-     * Cancels the peer's previous catch-up. As in NATS, it counts as finished if the log has grown since it started.
+     * Ends the peer's previous catch-up, if any. As in NATS, it goes through {@link #finish} only if the log has grown
+     * since that catch-up started.
      */
     private static void cancel(RaftState node, long now, int peer, RaftEffects out) {
         CatchupSession session = node.leaderState.findCatchup(peer);
@@ -82,7 +83,7 @@ final class CatchupHandler {
         return index + 1;
     }
 
-    /** Sends entries until flow control stops it. Returns true if nothing is left to send. */
+    /** Sends entries until the flow control limit is reached. Returns true if nothing is left to send. */
     private static boolean sendBurst(RaftState node, CatchupSession session, RaftEffects out) {
         RaftLog log = node.log;
         while (session.canSend()) {

@@ -16,7 +16,10 @@ final class ConcurrentMembershipProtocol implements MembershipProtocol {
         return MembershipResult.PROPOSED;
     }
 
-    /** NATS {@code ProposeAddPeer}, {@code ProposeRemovePeer} with {@code doRemovePeerAsLeader}. */
+    /**
+     * Queues the change and applies a removal immediately (NATS {@code ProposeAddPeer}, {@code ProposeRemovePeer} with
+     * {@code doRemovePeerAsLeader}).
+     */
     @Override
     public void propose(RaftState node, long now, int peer, boolean removal, RaftEffects out) {
         if (!removal) {
@@ -33,7 +36,7 @@ final class ConcurrentMembershipProtocol implements MembershipProtocol {
         // The change takes effect on commit.
     }
 
-    /** NATS {@code applyCommit}. */
+    /** Applies the change and persists the peer set unless it is empty (NATS {@code applyCommit}). */
     @Override
     public void onCommitted(RaftState node, long now, long index, int peer, boolean removal, RaftEffects out) {
         PeerSetUpdater.updateRemovalMark(node, now, peer, removal);
@@ -56,7 +59,7 @@ final class ConcurrentMembershipProtocol implements MembershipProtocol {
         return true;
     }
 
-    /** NATS {@code trackResponse}. */
+    /** Counts the acknowledgements plus the leader itself (NATS {@code trackResponse}). */
     @Override
     public int countReplicas(RaftState node, long index) {
         return node.leaderState.acks().count(index, node.commit()) + 1;

@@ -140,8 +140,8 @@ final class ElectionHandler {
     }
 
     /**
-     * Returns whether votes from peers with empty logs can elect this node. In {@code textbook}, only if its own log is
-     * empty too.
+     * Returns whether votes from peers with empty logs can elect this node. In the {@code textbook} profile, they can
+     * only if its own log is empty too.
      */
     private static boolean canWinWithEmptyVotes(RaftState node) {
         return node.lastIndex() == 0 || !node.profile().guardsAgainstLogLoss();
@@ -177,7 +177,10 @@ final class ElectionHandler {
         }
     }
 
-    /** The {@code textbook} profile tracks log loss explicitly; the NATS profiles suspect every empty log. */
+    /**
+     * Returns whether this node may have lost its log. The {@code textbook} profile tracks log loss explicitly; the
+     * NATS profiles assume it for every empty log.
+     */
     private static boolean mayHaveLostLog(RaftState node) {
         return node.profile().guardsAgainstLogLoss() ? node.isRecoveringFromLogLoss() : node.lastIndex() == 0;
     }

@@ -18,7 +18,10 @@ import wavetank.core.raft.log.RaftLog;
  * keep a reference to it. The host implements {@link SkippedHeartbeats}.
  */
 public abstract class HostedNode implements RaftView, SkippedHeartbeats {
-    /** Exactly one of these two fields is non-null. */
+    /**
+     * The active node, or null while the member is quiesced. Exactly one of this field and {@link #quiesced} is
+     * non-null.
+     */
     private @Nullable RaftNode node;
 
     private @Nullable QuiescedNode quiesced;

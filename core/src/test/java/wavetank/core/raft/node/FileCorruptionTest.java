@@ -65,11 +65,13 @@ class FileCorruptionTest {
         assertThat(damagedRecords(new FileCorruption.Truncation(201))).containsExactly("18");
         assertThat(damagedRecords(new FileCorruption.Truncation(5000))).containsExactly("11");
         assertThat(damagedRecords(new FileCorruption.Truncation(0)))
-                .as("√900 bytes")
+                .as("a length of 0 cuts the square root of the file size: 30 of 900 bytes")
                 .containsExactly("20");
     }
 
-    /** The old file had 450 of the 900 bytes, so it ended in the middle of the fifth remaining record. */
+    /**
+     * The stale version of the file had 450 of the 900 bytes, so it ended in the middle of the fifth remaining record.
+     */
     @Test
     void staleChunksDamageRecordsBeyondOldFileEnd() {
         assertThat(damagedRecords(new FileCorruption.StaleChunks(500, 1))).containsExactly("16 from 0.5", "17", "18");

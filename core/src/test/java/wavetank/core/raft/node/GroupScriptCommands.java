@@ -139,7 +139,10 @@ final class GroupScriptCommands implements InteractionRunner.CommandSet {
                 + group.node(context.leader()).term());
     }
 
-    /** {@code until leader 20s} or {@code until n2 leads 20s}. */
+    /**
+     * Runs until any server leads ({@code until leader 20s}) or a given one does ({@code until n2 leads 20s}), for at
+     * most the given time.
+     */
     private void runUntilLeader(List<String> args) {
         RaftHarness group = harness();
         long start = group.now;
