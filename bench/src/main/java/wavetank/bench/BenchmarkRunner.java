@@ -22,9 +22,9 @@ final class BenchmarkRunner {
      * The result of a benchmark.
      *
      * @param rate median operations per second of CPU time, or of wall time for average-time benchmarks
-     * @param bytes bytes allocated per operation
+     * @param bytesPerOperation bytes allocated per operation
      */
-    record Score(double rate, double bytes) {
+    record Score(double rate, double bytesPerOperation) {
         /** Returns the time per operation in ns. */
         double nanos() {
             return NANOS_PER_SECOND / rate;
@@ -61,8 +61,8 @@ final class BenchmarkRunner {
                 .verbosity(VerboseMode.SILENT)
                 .shouldFailOnError(true);
         for (String parameter : benchmark.parameters()) {
-            int equals = parameter.indexOf('=');
-            options.param(parameter.substring(0, equals), parameter.substring(equals + 1));
+            int equalsIndex = parameter.indexOf('=');
+            options.param(parameter.substring(0, equalsIndex), parameter.substring(equalsIndex + 1));
         }
         preset.configure(options);
         return options;
@@ -70,14 +70,14 @@ final class BenchmarkRunner {
 
     private static Score measure(RunResult result) {
         Result<?> primary = result.getPrimaryResult();
-        boolean timed = result.getParams().getMode() == Mode.AverageTime;
-        double operations = timed
+        boolean isAverageTime = result.getParams().getMode() == Mode.AverageTime;
+        double rate = isAverageTime
                 ? NANOS_PER_SECOND / primary.getStatistics().getPercentile(50)
-                : secondary(result, "cpu").getStatistics().getPercentile(50);
-        return new Score(operations, secondary(result, "gc.alloc.rate.norm").getScore());
+                : secondaryResult(result, "cpu").getStatistics().getPercentile(50);
+        return new Score(rate, secondaryResult(result, "gc.alloc.rate.norm").getScore());
     }
 
-    private static Result<?> secondary(RunResult result, String label) {
+    private static Result<?> secondaryResult(RunResult result, String label) {
         for (String name : result.getSecondaryResults().keySet()) {
             if (name.endsWith(label)) {
                 return result.getSecondaryResults().get(name);

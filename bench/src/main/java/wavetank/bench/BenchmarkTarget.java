@@ -47,15 +47,15 @@ record BenchmarkTarget(
     private static final double NO_ALLOCATION = 0.1;
 
     /** Events per simulated second in an idle three-peer group: one tick, two heartbeats and two responses. */
-    static final int IDLE_EVENTS = 5;
+    static final int IDLE_EVENTS_PER_SECOND = 5;
 
     static final int SECONDS_PER_MINUTE = 60;
 
     /** Target in simulated hours per second for 10,000 quiesced groups. */
-    private static final double IDLE_HOURS = 100;
+    private static final double IDLE_HOURS_PER_SECOND = 100;
 
     /** Target in report rows per second. */
-    private static final double REPORT_ROWS = 20_000;
+    private static final double REPORT_ROWS_PER_SECOND = 20_000;
 
     private static final double UNLIMITED = Double.POSITIVE_INFINITY;
     private static final double MILLION = 1e6;
@@ -64,7 +64,7 @@ record BenchmarkTarget(
     private static final double MAX_CHECK_SLOWDOWN = 2.5;
 
     /** Group sizes for elections and leadership transfers. */
-    private static final int[] PEERS = {3, 5, 7};
+    private static final int[] GROUP_SIZES = {3, 5, 7};
 
     /** Targets in millions of elections or leadership transfers per second, by group size. */
     private static final double[] ELECTION_RATES = {0.8, 0.4, 0.25};
@@ -75,23 +75,23 @@ record BenchmarkTarget(
     /** Returns all targets in report order. */
     static List<BenchmarkTarget> all() {
         List<BenchmarkTarget> targets = new ArrayList<>();
-        elections(targets);
-        transfers(targets);
-        entries(targets);
-        idle(targets);
-        checks(targets);
-        queues(targets);
-        miscellaneous(targets);
-        jetStream(targets);
+        addElectionTargets(targets);
+        addTransferTargets(targets);
+        addReplicationTargets(targets);
+        addIdleTargets(targets);
+        addInvariantCheckTargets(targets);
+        addEventQueueTargets(targets);
+        addOtherTargets(targets);
+        addJetStreamTargets(targets);
         return targets;
     }
 
-    private static void elections(List<BenchmarkTarget> targets) {
-        for (int i = 0; i < PEERS.length; i++) {
-            String parameter = "peers=" + PEERS[i];
+    private static void addElectionTargets(List<BenchmarkTarget> targets) {
+        for (int i = 0; i < GROUP_SIZES.length; i++) {
+            String parameter = "peers=" + GROUP_SIZES[i];
             BenchmarkRef benchmark = BenchmarkRef.of("ElectionBench.leaderDisconnected", parameter);
             targets.add(new BenchmarkTarget(
-                    "elections R" + PEERS[i] + ", full failover",
+                    "elections R" + GROUP_SIZES[i] + ", full failover",
                     benchmark,
                     BenchmarkRef.of("MicroRaftElectionBench.leaderDisconnected", parameter),
                     1,
@@ -99,7 +99,7 @@ record BenchmarkTarget(
                     MICRO_RAFT_RATIOS[i],
                     NO_ALLOCATION));
             targets.add(new BenchmarkTarget(
-                    "elections R" + PEERS[i] + ", until new leader (wall)",
+                    "elections R" + GROUP_SIZES[i] + ", until new leader (wall)",
                     BenchmarkRef.of("LeaderLossBench.nextLeader", parameter),
                     BenchmarkRef.of("MicroRaftLeaderLossBench.nextLeader", parameter),
                     1,
@@ -107,7 +107,7 @@ record BenchmarkTarget(
                     MICRO_RAFT_RATIOS[i],
                     UNLIMITED));
             targets.add(new BenchmarkTarget(
-                    "elections R" + PEERS[i] + ", after SIGKILL (wall)",
+                    "elections R" + GROUP_SIZES[i] + ", after SIGKILL (wall)",
                     BenchmarkRef.of("LeaderLossBench.nextLeaderAfterKill", parameter),
                     null,
                     1,
@@ -115,7 +115,7 @@ record BenchmarkTarget(
                     0,
                     UNLIMITED));
             targets.add(new BenchmarkTarget(
-                    "elections R" + PEERS[i] + ", SIGKILL and restart",
+                    "elections R" + GROUP_SIZES[i] + ", SIGKILL and restart",
                     BenchmarkRef.of("ElectionBench.leaderKilled", parameter),
                     null,
                     1,
@@ -125,11 +125,11 @@ record BenchmarkTarget(
         }
     }
 
-    private static void transfers(List<BenchmarkTarget> targets) {
-        for (int i = 0; i < PEERS.length; i++) {
-            String parameter = "peers=" + PEERS[i];
+    private static void addTransferTargets(List<BenchmarkTarget> targets) {
+        for (int i = 0; i < GROUP_SIZES.length; i++) {
+            String parameter = "peers=" + GROUP_SIZES[i];
             targets.add(new BenchmarkTarget(
-                    "transfers R" + PEERS[i],
+                    "transfers R" + GROUP_SIZES[i],
                     BenchmarkRef.of("StepDownBench.transfer", parameter),
                     BenchmarkRef.of("MicroRaftStepDownBench.transfer", parameter),
                     1,
@@ -139,10 +139,10 @@ record BenchmarkTarget(
         }
     }
 
-    private static void entries(List<BenchmarkTarget> targets) {
+    private static void addReplicationTargets(List<BenchmarkTarget> targets) {
         int[] peers = {3, 5};
-        double[] single = {2, 1};
-        double[] batch = {25, 12};
+        double[] singleEntryRates = {2, 1};
+        double[] batchRates = {25, 12};
         for (int i = 0; i < peers.length; i++) {
             String parameter = "peers=" + peers[i];
             targets.add(new BenchmarkTarget(
@@ -150,7 +150,7 @@ record BenchmarkTarget(
                     BenchmarkRef.of("ReplicationBench.oneByOne", parameter),
                     BenchmarkRef.of("MicroRaftReplicationBench.oneByOne", parameter),
                     1,
-                    single[i] * MILLION,
+                    singleEntryRates[i] * MILLION,
                     2.4,
                     NO_ALLOCATION));
             targets.add(new BenchmarkTarget(
@@ -158,7 +158,7 @@ record BenchmarkTarget(
                     BenchmarkRef.of("ReplicationBench.batch64", parameter),
                     BenchmarkRef.of("MicroRaftReplicationBench.batch64", parameter),
                     1,
-                    batch[i] * MILLION,
+                    batchRates[i] * MILLION,
                     7,
                     NO_ALLOCATION));
             targets.add(new BenchmarkTarget(
@@ -172,7 +172,7 @@ record BenchmarkTarget(
         }
     }
 
-    private static void idle(List<BenchmarkTarget> targets) {
+    private static void addIdleTargets(List<BenchmarkTarget> targets) {
         for (int groups : new int[] {100, 1_000, 10_000}) {
             targets.add(new BenchmarkTarget(
                     "simulated seconds, " + groups + " idle groups",
@@ -182,7 +182,7 @@ record BenchmarkTarget(
                     SECONDS_PER_MINUTE,
                     0,
                     0,
-                    NO_ALLOCATION * IDLE_EVENTS * groups));
+                    NO_ALLOCATION * IDLE_EVENTS_PER_SECOND * groups));
         }
         targets.add(new BenchmarkTarget(
                 "simulated seconds, 100 groups at 10 entries/s",
@@ -198,14 +198,14 @@ record BenchmarkTarget(
                     BenchmarkRef.of("IdleHourBench." + query, "groups=10000"),
                     null,
                     1,
-                    IDLE_HOURS,
+                    IDLE_HOURS_PER_SECOND,
                     0,
                     UNLIMITED));
         }
     }
 
     /** Adds the targets that compare the rate with all invariant checks enabled to the rate without them. */
-    private static void checks(List<BenchmarkTarget> targets) {
+    private static void addInvariantCheckTargets(List<BenchmarkTarget> targets) {
         for (String workload : List.of("election", "entry", "idleSecond")) {
             targets.add(new BenchmarkTarget(
                     "invariant checks on vs off, " + workload,
@@ -218,7 +218,7 @@ record BenchmarkTarget(
         }
     }
 
-    private static void queues(List<BenchmarkTarget> targets) {
+    private static void addEventQueueTargets(List<BenchmarkTarget> targets) {
         for (int pending : new int[] {10, 100, 1_000, 10_000}) {
             String parameter = "pending=" + pending;
             BenchmarkRef wheel = BenchmarkRef.of("EventQueueBench.wheel", parameter);
@@ -242,7 +242,7 @@ record BenchmarkTarget(
         }
     }
 
-    private static void jetStream(List<BenchmarkTarget> targets) {
+    private static void addJetStreamTargets(List<BenchmarkTarget> targets) {
         for (int servers : new int[] {9, 100}) {
             targets.add(withoutTarget(
                     "placements among " + servers + " servers",
@@ -279,7 +279,7 @@ record BenchmarkTarget(
         return new BenchmarkTarget(title, benchmark, null, unitsPerOperation, 0, 0, UNLIMITED);
     }
 
-    private static void miscellaneous(List<BenchmarkTarget> targets) {
+    private static void addOtherTargets(List<BenchmarkTarget> targets) {
         targets.add(new BenchmarkTarget(
                 "catch-up entries, log of 1000000",
                 BenchmarkRef.of("CatchupBench.diskReplaced", "entries=1000000", "peers=3"),
@@ -304,7 +304,7 @@ record BenchmarkTarget(
                     BenchmarkRef.of("ReportBench.bothReports", "streams=" + streams),
                     null,
                     streams,
-                    REPORT_ROWS,
+                    REPORT_ROWS_PER_SECOND,
                     0,
                     UNLIMITED));
         }

@@ -11,7 +11,8 @@ import org.openjdk.jmh.runner.RunnerException;
 
 /**
  * Runs the benchmark of each {@link BenchmarkTarget} and prints its rate, baseline and target. Rates are medians per
- * second of CPU time, or of wall time in rows marked "(wall)". Each baseline runs directly after its benchmark, so that both see the same machine load.
+ * second of CPU time, or of wall time in rows marked "(wall)". Each baseline runs directly after its benchmark, so that
+ * both see the same machine load.
  *
  * <pre>
  * java -cp bench/target/benchmarks.jar wavetank.bench.Report [-quick | -busy] [FILTER...]
@@ -68,14 +69,14 @@ public final class Report {
         double rate = score.rate() * benchmarkTarget.unitsPerOperation();
         double ratio = baseline == null ? 0 : score.rate() / baseline.rate();
         List<String> target = new ArrayList<>();
-        boolean met = score.bytes() <= benchmarkTarget.maxBytes();
+        boolean targetMet = score.bytesPerOperation() <= benchmarkTarget.maxBytes();
         if (benchmarkTarget.minRate() > 0) {
             target.add("≥ " + formatRate(benchmarkTarget.minRate()));
-            met &= rate >= benchmarkTarget.minRate();
+            targetMet &= rate >= benchmarkTarget.minRate();
         }
         if (benchmarkTarget.minRatio() > 0) {
             target.add(String.format(Locale.ROOT, "≥ %.1f ×", benchmarkTarget.minRatio()));
-            met &= ratio >= benchmarkTarget.minRatio();
+            targetMet &= ratio >= benchmarkTarget.minRatio();
         }
         boolean hasTarget = !target.isEmpty();
         System.out.printf(
@@ -86,8 +87,8 @@ public final class Report {
                 baseline == null ? "" : formatRate(baseline.rate() * benchmarkTarget.unitsPerOperation()),
                 baseline == null ? "" : String.format(Locale.ROOT, "%.2f", ratio),
                 String.join(", ", target),
-                String.format(Locale.ROOT, "%,.2f", score.bytes()),
-                hasTarget ? met ? "yes" : "NO" : "");
+                String.format(Locale.ROOT, "%,.2f", score.bytesPerOperation()),
+                hasTarget ? targetMet ? "yes" : "NO" : "");
     }
 
     private static String formatRate(double rate) {
@@ -108,19 +109,19 @@ public final class Report {
         measureStartup("server report", 600, "./wavetank", "nats", "server", "report", "jetstream");
     }
 
-    private void measureStartup(String label, double limit, String... command)
+    private void measureStartup(String label, double limitMillis, String... command)
             throws IOException, InterruptedException {
-        double time =
-                StartupTimer.measure(preset.startupRuns(), List.of(command)).toReport();
+        double millis =
+                StartupTimer.measure(preset.startupRuns(), List.of(command)).millisToReport();
         System.out.printf(
                 Locale.ROOT,
                 ROW,
                 "start-up ms, " + label + " (wall)",
-                String.format(Locale.ROOT, "%.0f", time),
+                String.format(Locale.ROOT, "%.0f", millis),
                 "",
                 "",
-                String.format(Locale.ROOT, "≤ %.0f", limit),
+                String.format(Locale.ROOT, "≤ %.0f", limitMillis),
                 "",
-                time <= limit ? "yes" : "NO");
+                millis <= limitMillis ? "yes" : "NO");
     }
 }

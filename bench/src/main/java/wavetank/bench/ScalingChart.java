@@ -37,7 +37,7 @@ final class ScalingChart {
         new Color(0x56B4E9)
     };
 
-    private static final String SVG = "http://www.w3.org/2000/svg";
+    private static final String SVG_NAMESPACE = "http://www.w3.org/2000/svg";
 
     private final XYSeriesCollection curves = new XYSeriesCollection();
 
@@ -69,14 +69,15 @@ final class ScalingChart {
             return DocumentBuilderFactory.newInstance()
                     .newDocumentBuilder()
                     .getDOMImplementation()
-                    .createDocument(SVG, "svg", null);
+                    .createDocument(SVG_NAMESPACE, "svg", null);
         } catch (ParserConfigurationException e) {
             throw new AssertionError("cannot create the default XML document builder", e);
         }
     }
 
     private JFreeChart chart() {
-        XYPlot plot = new XYPlot(curves, logarithmic("parameter value"), logarithmic("CPU time (ns)"), renderer());
+        XYPlot plot =
+                new XYPlot(curves, logarithmicAxis("parameter value"), logarithmicAxis("CPU time (ns)"), renderer());
         plot.setBackgroundPaint(Color.WHITE);
         plot.setRangeGridlinePaint(Color.LIGHT_GRAY);
         plot.setDomainGridlinePaint(Color.LIGHT_GRAY);
@@ -96,7 +97,7 @@ final class ScalingChart {
         return renderer;
     }
 
-    private static LogAxis logarithmic(String label) {
+    private static LogAxis logarithmicAxis(String label) {
         LogAxis axis = new LogAxis(label);
         axis.setTickUnit(new NumberTickUnit(1)); // one tick per power of ten
         axis.setNumberFormatOverride(NumberFormat.getIntegerInstance(Locale.ROOT));

@@ -14,15 +14,15 @@ record ScalingCurve(String operation, String parameter, List<Point> points) {
      * One measurement.
      *
      * @param x the value of the parameter
-     * @param size the units of work per benchmark operation
+     * @param unitsPerOperation the units of work per benchmark operation
      */
-    record Point(long x, BenchmarkTarget.BenchmarkRef benchmark, double size) {}
+    record Point(long x, BenchmarkTarget.BenchmarkRef benchmark, double unitsPerOperation) {}
 
     /** Returns all curves. */
     static List<ScalingCurve> all() {
         return List.of(
-                curve("idle event", "groups", new long[] {10, 100, 1_000, 10_000}, x -> idle(x, x, 5)),
-                curve("idle event, 100 groups", "servers", new long[] {3, 9, 27, 63}, x -> idle(x, 100, x)),
+                curve("idle event", "groups", new long[] {10, 100, 1_000, 10_000}, x -> idlePoint(x, x, 5)),
+                curve("idle event, 100 groups", "servers", new long[] {3, 9, 27, 63}, x -> idlePoint(x, 100, x)),
                 curve(
                         "election",
                         "peers",
@@ -55,11 +55,13 @@ record ScalingCurve(String operation, String parameter, List<Point> points) {
                                 1)));
     }
 
-    private static Point idle(long x, long groups, long servers) {
+    private static Point idlePoint(long x, long groups, long servers) {
         BenchmarkTarget.BenchmarkRef benchmark = BenchmarkTarget.BenchmarkRef.of(
                 "IdleBench.simulate", "groups=" + groups, "servers=" + servers, "seconds=60", "quiesced=false");
         return new Point(
-                x, benchmark, (double) BenchmarkTarget.SECONDS_PER_MINUTE * BenchmarkTarget.IDLE_EVENTS * groups);
+                x,
+                benchmark,
+                (double) BenchmarkTarget.SECONDS_PER_MINUTE * BenchmarkTarget.IDLE_EVENTS_PER_SECOND * groups);
     }
 
     private interface PointFactory {

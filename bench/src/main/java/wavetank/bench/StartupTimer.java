@@ -16,15 +16,15 @@ import java.util.Locale;
  */
 public final class StartupTimer {
     private static final double NANOS_PER_MILLI = 1e6;
-    private static final String REPORT = "JetStream Summary";
+    private static final String REPORT_TITLE = "JetStream Summary";
 
     /**
      * Times in ms since the process started.
      *
-     * @param toReport until the first report appeared, or until the output ended if there was none
-     * @param toEnd until the process exited
+     * @param millisToReport until the first report appeared, or until the output ended if there was none
+     * @param millisToExit until the process exited
      */
-    record Times(double toReport, double toEnd) {}
+    record Times(double millisToReport, double millisToExit) {}
 
     private StartupTimer() {}
 
@@ -36,21 +36,21 @@ public final class StartupTimer {
                 Locale.ROOT,
                 "%s: report after %.0f ms, exit after %.0f ms",
                 String.join(" ", command),
-                times.toReport(),
-                times.toEnd()));
+                times.millisToReport(),
+                times.millisToExit()));
     }
 
     /** Returns the median times. An initial run, which may trigger a build, is not counted. */
     static Times measure(int runs, List<String> command) throws IOException, InterruptedException {
         runOnce(command);
-        double[] toReport = new double[runs];
-        double[] toEnd = new double[runs];
+        double[] millisToReport = new double[runs];
+        double[] millisToExit = new double[runs];
         for (int i = 0; i < runs; i++) {
             Times times = runOnce(command);
-            toReport[i] = times.toReport();
-            toEnd[i] = times.toEnd();
+            millisToReport[i] = times.millisToReport();
+            millisToExit[i] = times.millisToExit();
         }
-        return new Times(median(toReport), median(toEnd));
+        return new Times(median(millisToReport), median(millisToExit));
     }
 
     private static Times runOnce(List<String> command) throws IOException, InterruptedException {
@@ -59,26 +59,26 @@ public final class StartupTimer {
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
         process.getOutputStream().close();
-        double toReport = millisUntilReport(process.getInputStream(), start);
+        double millisToReport = millisUntilReport(process.getInputStream(), start);
         int status = process.waitFor();
         if (status != 0) {
             throw new IllegalStateException(String.join(" ", command) + " exited with status " + status);
         }
-        return new Times(toReport, millisSince(start));
+        return new Times(millisToReport, millisSince(start));
     }
 
     /** Reads the output to its end and returns the ms until the report appeared. */
     private static double millisUntilReport(InputStream out, long start) throws IOException {
         StringBuilder text = new StringBuilder();
         byte[] buffer = new byte[8_192];
-        double found = 0;
+        double reportMillis = 0;
         for (int read = out.read(buffer); read >= 0; read = out.read(buffer)) {
             text.append(new String(buffer, 0, read, StandardCharsets.ISO_8859_1));
-            if (found == 0 && text.indexOf(REPORT) >= 0) {
-                found = millisSince(start);
+            if (reportMillis == 0 && text.indexOf(REPORT_TITLE) >= 0) {
+                reportMillis = millisSince(start);
             }
         }
-        return found == 0 ? millisSince(start) : found;
+        return reportMillis == 0 ? millisSince(start) : reportMillis;
     }
 
     private static double millisSince(long start) {

@@ -28,7 +28,7 @@ class BenchmarksRunTest {
     private static final int IDLE_HOUR = 2;
     private static final int EVENT_QUEUE = 2 * 4;
     private static final int REPORT = 1;
-    private static final int CHECKED = 3 * 2;
+    private static final int INVARIANT_CHECK = 3 * 2;
     private static final int PLACEMENT = 2;
     private static final int META_STATE = 2;
     private static final int META_ENTRY = 2;
@@ -46,7 +46,7 @@ class BenchmarksRunTest {
             + LOAD
             + EVENT_QUEUE
             + REPORT
-            + CHECKED
+            + INVARIANT_CHECK
             + PLACEMENT
             + META_STATE
             + META_ENTRY

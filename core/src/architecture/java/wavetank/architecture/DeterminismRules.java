@@ -34,7 +34,8 @@ public final class DeterminismRules {
     private static final List<String> FILES_AND_STREAMS = List.of("java.io.", "java.nio.file.");
 
     /** Collections whose iteration order differs between JVM runs. */
-    private static final List<String> HASH_ORDER = List.of("java.util.IdentityHashMap", "java.util.WeakHashMap");
+    private static final List<String> HASH_ORDERED_TYPES =
+            List.of("java.util.IdentityHashMap", "java.util.WeakHashMap");
 
     private static final Set<String> ITERATION_METHODS = new TreeSet<>(List.of(
             "keySet",
@@ -64,7 +65,7 @@ public final class DeterminismRules {
     public static ArchRule noThreads() {
         return classes()
                 .should(ForbiddenAccess.of(
-                        "use threads", DeterminismRules::usesThreads, DeterminismRules::isSynchronized));
+                        "use threads", DeterminismRules::usesThreads, DeterminismRules::hasSynchronizedMethod));
     }
 
     public static ArchRule noSockets() {
@@ -90,14 +91,14 @@ public final class DeterminismRules {
 
     /** Forbids iterating in hash order and using identity hash codes. */
     public static ArchRule noHashOrder() {
-        return classes().should(ForbiddenAccess.of("depend on hash order", DeterminismRules::iteratesHashTable));
+        return classes().should(ForbiddenAccess.of("depend on hash order", DeterminismRules::dependsOnHashOrder));
     }
 
     /** Forbids depending on the default locale, time zone or character set. */
     public static ArchRule noDefaultLocale() {
         return classes()
                 .should(ForbiddenAccess.of(
-                        "depend on locale, time zone or character set", DeterminismRules::usesDefaultLocale));
+                        "depend on locale, time zone or character set", DeterminismRules::usesPlatformDefault));
     }
 
     // ---- predicates
@@ -112,11 +113,12 @@ public final class DeterminismRules {
     }
 
     private static boolean readsClock(JavaAccess<?> access) {
-        boolean now = owner(access).startsWith("java.time.") && access.getName().equals("now");
-        boolean date =
+        boolean callsNow =
+                owner(access).startsWith("java.time.") && access.getName().equals("now");
+        boolean createsCurrentDate =
                 isCall(access, "java.util.Date", "<init>") && parameters(access).isEmpty();
-        return now
-                || date
+        return callsNow
+                || createsCurrentDate
                 || isOneOf(access.getTargetOwner(), CLOCKS)
                 || isCall(access, "java.lang.System", "nanoTime")
                 || isCall(access, "java.lang.System", "currentTimeMillis")
@@ -133,16 +135,16 @@ public final class DeterminismRules {
                 || isCall(access, "java.lang.Object", "notifyAll");
     }
 
-    private static boolean isSynchronized(JavaClass type) {
+    private static boolean hasSynchronizedMethod(JavaClass type) {
         return type.getMethods().stream()
                 .anyMatch(method -> method.getModifiers().contains(JavaModifier.SYNCHRONIZED));
     }
 
-    private static boolean iteratesHashTable(JavaAccess<?> access) {
-        return isOneOf(access.getTargetOwner(), HASH_ORDER)
+    private static boolean dependsOnHashOrder(JavaAccess<?> access) {
+        return isOneOf(access.getTargetOwner(), HASH_ORDERED_TYPES)
                 || isCall(access, "java.lang.System", "identityHashCode")
                 || isHashCollector(access)
-                || (isIteration(access.getName()) && isHashTable(access));
+                || (isIteration(access.getName()) && targetsHashTable(access));
     }
 
     private static boolean isIteration(String name) {
@@ -157,7 +159,7 @@ public final class DeterminismRules {
      * Returns whether the access targets a hash table. An access through {@code Map} or {@code Set} counts if the
      * calling class creates any hash table of that kind, because the actual instance is unknown.
      */
-    private static boolean isHashTable(JavaAccess<?> access) {
+    private static boolean targetsHashTable(JavaAccess<?> access) {
         String owner = owner(access);
         boolean isInterface = owner.equals("java.util.Map") || owner.equals("java.util.Set");
         return isUnorderedHash(owner) || (isInterface && createsHashTables(access.getOriginOwner(), owner));
@@ -185,15 +187,15 @@ public final class DeterminismRules {
         if (!owner(call).equals(kind) || parameters(call).isEmpty()) {
             return false;
         }
-        boolean several = kind.equals("java.util.Set")
-                ? !isSingle(call)
+        boolean hasSeveralElements = kind.equals("java.util.Set")
+                ? !hasSingleElement(call)
                 : parameters(call).size() > 2;
         return call.getName().equals("ofEntries")
                 || call.getName().equals("copyOf")
-                || (call.getName().equals("of") && several);
+                || (call.getName().equals("of") && hasSeveralElements);
     }
 
-    private static boolean isSingle(JavaAccess<?> call) {
+    private static boolean hasSingleElement(JavaAccess<?> call) {
         return parameters(call).size() == 1 && parameters(call).get(0).getName().equals("java.lang.Object");
     }
 
@@ -209,7 +211,7 @@ public final class DeterminismRules {
                 || (access.getName().equals("groupingBy") && parameters < 3);
     }
 
-    private static boolean usesDefaultLocale(JavaAccess<?> access) {
+    private static boolean usesPlatformDefault(JavaAccess<?> access) {
         String name = access.getName();
         List<? extends JavaType> parameters = parameters(access);
         boolean hasLocale = !parameters.isEmpty() && parameters.get(0).getName().equals("java.util.Locale");

@@ -37,15 +37,16 @@ public final class PackageRules {
         return classes().should(new ArchCondition<>("depend only on the layers allowed for them") {
             @Override
             public void check(JavaClass type, ConditionEvents events) {
-                String own = layerOf(type.getPackageName(), allowed);
+                String sourceLayer = layerOf(type.getPackageName(), allowed);
                 for (Dependency dependency : type.getDirectDependenciesFromSelf()) {
-                    String other = layerOf(
+                    String targetLayer = layerOf(
                             dependency.getTargetClass().getBaseComponentType().getPackageName(), allowed);
-                    if (!other.isEmpty()
-                            && !other.equals(own)
-                            && !allowed.getOrDefault(own, List.of()).contains(other)) {
+                    if (!targetLayer.isEmpty()
+                            && !targetLayer.equals(sourceLayer)
+                            && !allowed.getOrDefault(sourceLayer, List.of()).contains(targetLayer)) {
                         events.add(SimpleConditionEvent.violated(
-                                dependency, own + " must not use " + other + ": " + dependency.getDescription()));
+                                dependency,
+                                sourceLayer + " must not use " + targetLayer + ": " + dependency.getDescription()));
                     }
                 }
             }
@@ -57,22 +58,22 @@ public final class PackageRules {
      * packages.
      */
     private static String layerOf(String packageName, SortedMap<String, List<String>> allowed) {
-        String best = "";
+        String longestMatch = "";
         for (String layer : allowed.keySet()) {
             boolean inside = packageName.equals(layer) || packageName.startsWith(layer + ".");
-            if (inside && layer.length() > best.length()) {
-                best = layer;
+            if (inside && layer.length() > longestMatch.length()) {
+                longestMatch = layer;
             }
         }
-        return best.isEmpty() && packageName.startsWith(PROJECT_PREFIX) ? packageName : best;
+        return longestMatch.isEmpty() && packageName.startsWith(PROJECT_PREFIX) ? packageName : longestMatch;
     }
 
     /** Returns the packages that have classes but no {@code @NullMarked} {@code package-info}. */
-    public static List<String> unmarked(JavaClasses classes) {
+    public static List<String> packagesWithoutNullMarked(JavaClasses classes) {
         List<String> names = new ArrayList<>();
         classes.stream()
                 .map(JavaClass::getPackage)
-                .filter(p -> !isMarked(p))
+                .filter(p -> !isNullMarked(p))
                 .map(JavaPackage::getName)
                 .distinct()
                 .sorted()
@@ -80,7 +81,7 @@ public final class PackageRules {
         return names;
     }
 
-    private static boolean isMarked(JavaPackage candidate) {
+    private static boolean isNullMarked(JavaPackage candidate) {
         return candidate.tryGetPackageInfo().isPresent() && candidate.isAnnotatedWith(NullMarked.class);
     }
 }

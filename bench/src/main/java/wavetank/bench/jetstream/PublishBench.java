@@ -26,8 +26,8 @@ import wavetank.sim.cluster.client.SimClient;
 public class PublishBench extends BenchmarkDefaults {
     private static final int SERVERS = 5;
     private static final int BATCH = 64;
-    private static final int VARIANTS = 256;
-    private static final String CREATE = "$JS.API.STREAM.CREATE.ORDERS";
+    private static final int DISTINCT_PAYLOADS = 256;
+    private static final String CREATE_SUBJECT = "$JS.API.STREAM.CREATE.ORDERS";
 
     @Param({"1", "3", "5"})
     public int replicas = 1;
@@ -55,22 +55,22 @@ public class PublishBench extends BenchmarkDefaults {
     }
 
     private final AckCounter acks = new AckCounter();
-    private final Payload[] payloads = new Payload[VARIANTS];
+    private final Payload[] payloads = new Payload[DISTINCT_PAYLOADS];
     private SimCluster cluster = createCluster();
     private SimClient client = connect();
     private int next;
 
     @Setup
     public void setUp() {
-        for (int i = 0; i < VARIANTS; i++) {
+        for (int i = 0; i < DISTINCT_PAYLOADS; i++) {
             payloads[i] = Payload.sized("message " + i, payload);
         }
         cluster = createCluster();
         client = connect();
         String config = "{\"name\":\"ORDERS\",\"subjects\":[\"orders.>\"],\"num_replicas\":" + replicas
                 + ",\"max_msgs\":10000,\"retention\":\"limits\",\"storage\":\"file\",\"discard\":\"old\"}";
-        send(CREATE, Payload.of(config));
-        await(acks.count + 1);
+        send(CREATE_SUBJECT, Payload.of(config));
+        awaitAcks(acks.count + 1);
         cluster.loop().runUntil(cluster.now() + 10 * SECOND);
     }
 
@@ -103,15 +103,15 @@ public class PublishBench extends BenchmarkDefaults {
     }
 
     private long publish(int messages) {
-        long before = acks.count;
-        long first = 0;
+        long acksBefore = acks.count;
+        long firstRequestId = 0;
         for (int i = 0; i < messages; i++) {
-            long request = send("orders.new", payloads[next++ & (VARIANTS - 1)]);
-            first = i == 0 ? request : first;
+            long requestId = send("orders.new", payloads[next++ & (DISTINCT_PAYLOADS - 1)]);
+            firstRequestId = i == 0 ? requestId : firstRequestId;
         }
-        await(before + messages);
+        awaitAcks(acksBefore + messages);
         for (int i = 0; i < messages; i++) {
-            client.cancelRequest(first + i);
+            client.cancelRequest(firstRequestId + i);
         }
         return cluster.digest();
     }
@@ -120,7 +120,7 @@ public class PublishBench extends BenchmarkDefaults {
         return client.request(subject, Headers.NONE, payload, acks);
     }
 
-    private void await(long count) {
+    private void awaitAcks(long count) {
         if (!cluster.loop().runUntil(cluster.now() + MINUTE, () -> acks.count >= count)) {
             throw new IllegalStateException("timed out waiting for " + count + " acknowledgements");
         }

@@ -44,12 +44,12 @@ public class ReportBench extends BenchmarkDefaults {
     public int streams = 1_000;
 
     private final ReportContext context = ReportContext.of(CliStyle.MODERN);
-    private ApiResponse.StreamList list = listOf(1);
+    private ApiResponse.StreamList list = streamList(1);
     private List<ApiResponse.Jsz> servers = jszResponses(1);
 
     @Setup
     public void setUp() {
-        list = listOf(streams);
+        list = streamList(streams);
         servers = jszResponses(streams);
     }
 
@@ -65,12 +65,12 @@ public class ReportBench extends BenchmarkDefaults {
         return length;
     }
 
-    private static ApiResponse.StreamList listOf(int streams) {
-        List<StreamInfo> all = new ArrayList<>();
+    private static ApiResponse.StreamList streamList(int streams) {
+        List<StreamInfo> infos = new ArrayList<>();
         for (int i = 0; i < streams; i++) {
-            all.add(stream(i));
+            infos.add(stream(i));
         }
-        return new ApiResponse.StreamList(new Page(streams, 0, streams), all, List.of(), new TreeMap<>());
+        return new ApiResponse.StreamList(new Page(streams, 0, streams), infos, List.of(), new TreeMap<>());
     }
 
     /** Returns a stream with a pseudo-random size, so that the report has to sort. */
@@ -94,16 +94,16 @@ public class ReportBench extends BenchmarkDefaults {
                 null,
                 i % REPLICAS);
         List<PeerInfo> followers = List.of(peer(i + 1), peer(i + 2));
-        ClusterInfo cluster = new ClusterInfo("C1", "S-R3F-" + i, name(i), NOW, false, "", followers);
+        ClusterInfo cluster = new ClusterInfo("C1", "S-R3F-" + i, serverName(i), NOW, false, "", followers);
         return new StreamInfo(config.build(), NOW, state, "", cluster, null, List.of(), List.of(), NOW);
     }
 
-    private static String name(int server) {
+    private static String serverName(int server) {
         return "n" + (server % SERVERS + 1) + "-c1";
     }
 
     private static PeerInfo peer(int server) {
-        return new PeerInfo(name(server), true, false, 250_000_000, 0, "peer" + server % SERVERS);
+        return new PeerInfo(serverName(server), true, false, 250_000_000, 0, "peer" + server % SERVERS);
     }
 
     private static List<ApiResponse.Jsz> jszResponses(int streams) {
@@ -114,11 +114,11 @@ public class ReportBench extends BenchmarkDefaults {
         int streamsPerServer = streams * REPLICAS / SERVERS;
         JetStreamUsage usage =
                 new JetStreamUsage(0, 1L << 30, 0, 0, 1, streamsPerServer, new ApiStats(4, streams, 0, 0));
-        List<ApiResponse.Jsz> replies = new ArrayList<>();
+        List<ApiResponse.Jsz> responses = new ArrayList<>();
         for (int server = 0; server < SERVERS; server++) {
             String id = "N" + server;
-            MetaClusterInfo meta =
-                    new MetaClusterInfo("C1", name(0), "peer0", server == 0 ? followers : null, SERVERS, 0, 0, 0, null);
+            MetaClusterInfo meta = new MetaClusterInfo(
+                    "C1", serverName(0), "peer0", server == 0 ? followers : null, SERVERS, 0, 0, 0, null);
             JetStreamInfo data = new JetStreamInfo(
                     usage,
                     id,
@@ -135,10 +135,10 @@ public class ReportBench extends BenchmarkDefaults {
                     meta,
                     List.of(),
                     1);
-            replies.add(new ApiResponse.Jsz(
-                    new ServerInfo(name(server), "127.0.0.1", id, "C1", "", "2.14.5", List.of(), true, 7, 1, NOW),
+            responses.add(new ApiResponse.Jsz(
+                    new ServerInfo(serverName(server), "127.0.0.1", id, "C1", "", "2.14.5", List.of(), true, 7, 1, NOW),
                     data));
         }
-        return replies;
+        return responses;
     }
 }

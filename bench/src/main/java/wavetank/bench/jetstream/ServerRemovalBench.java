@@ -71,13 +71,13 @@ public class ServerRemovalBench extends BenchmarkDefaults {
     @Benchmark
     public long serverRemoved() {
         SimServer victim = mostLoadedServer();
-        int moving = assignments().streamsOn(victim.index());
+        int streamsToMove = assignments().streamsOn(victim.index());
         removed = victim;
         cluster.request(cluster.client("$SYS"), "$JS.API.SERVER.REMOVE", "{\"peer\":\"" + victim.name() + "\"}");
-        while (!isMoved(victim)) {
+        while (!allStreamsMovedOff(victim)) {
             cluster.advance(SECOND);
         }
-        return moving;
+        return streamsToMove;
     }
 
     private ServerInspector metaLeader() {
@@ -112,20 +112,20 @@ public class ServerRemovalBench extends BenchmarkDefaults {
         return mostLoaded;
     }
 
-    private boolean isMoved(SimServer victim) {
+    private boolean allStreamsMovedOff(SimServer victim) {
         MetaState state = assignments();
-        boolean isMoved = state.streamsOn(victim.index()) == 0;
+        boolean allMoved = state.streamsOn(victim.index()) == 0;
         for (SimServer server : cluster.simulated().servers()) {
             ServerInspector inspector = server.inspectorOrNull();
             if (server != victim && inspector != null) {
-                isMoved &= inspector.streams().size() == state.streamsOn(server.index())
-                        && inspector.streams().stream().allMatch(ServerRemovalBench::hasLeader);
+                allMoved &= inspector.streams().size() == state.streamsOn(server.index())
+                        && inspector.streams().stream().allMatch(ServerRemovalBench::isCaughtUpWithLeader);
             }
         }
-        return isMoved;
+        return allMoved;
     }
 
-    private static boolean hasLeader(StreamNode stream) {
+    private static boolean isCaughtUpWithLeader(StreamNode stream) {
         return !stream.isCatchingUp() && stream.member().view().leader() != RaftView.NO_PEER;
     }
 }

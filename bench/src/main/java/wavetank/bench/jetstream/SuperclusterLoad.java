@@ -31,7 +31,7 @@ public final class SuperclusterLoad {
     private static final int SERVERS_PER_CLUSTER = 3;
     private static final int STREAMS = 1_000;
     private static final double NANOS_PER_SECOND = 1e9;
-    private static final double MIB = 1 << 20;
+    private static final double BYTES_PER_MIB = 1 << 20;
 
     private SuperclusterLoad() {}
 
@@ -42,15 +42,15 @@ public final class SuperclusterLoad {
         timed("create assets", run::setUp);
         timed("lose one cluster", () -> loseCluster(run, streams));
         timed("run reports", () -> {
-            report(run, "stream report");
-            report(run, "server report jetstream");
+            runReport(run, "stream report");
+            runReport(run, "server report jetstream");
         });
         System.out.printf(
                 Locale.ROOT,
                 "total %.1f s wall, %.1f s CPU; peak heap %.0f MiB%n",
                 ManagementFactory.getRuntimeMXBean().getUptime() / 1e3,
                 cpuNanos() / NANOS_PER_SECOND,
-                peakHeap() / MIB);
+                peakHeapBytes() / BYTES_PER_MIB);
     }
 
     static String scenario(int streams) {
@@ -70,15 +70,15 @@ public final class SuperclusterLoad {
     }
 
     private static void timed(String description, Runnable phase) {
-        long wall = System.nanoTime();
-        long cpu = cpuNanos();
+        long wallStart = System.nanoTime();
+        long cpuStart = cpuNanos();
         phase.run();
         System.out.printf(
                 Locale.ROOT,
                 "%-17s %5.1f s wall, %5.1f s CPU%n",
                 description,
-                (System.nanoTime() - wall) / NANOS_PER_SECOND,
-                (cpuNanos() - cpu) / NANOS_PER_SECOND);
+                (System.nanoTime() - wallStart) / NANOS_PER_SECOND,
+                (cpuNanos() - cpuStart) / NANOS_PER_SECOND);
     }
 
     /**
@@ -86,8 +86,8 @@ public final class SuperclusterLoad {
      * clusters have leaders.
      */
     static void loseCluster(ScenarioRun run, int streams) {
-        List<SimServer> lost = run.cluster().servers().subList(0, SERVERS_PER_CLUSTER);
-        lost.forEach(run.cluster()::kill);
+        List<SimServer> lostServers = run.cluster().servers().subList(0, SERVERS_PER_CLUSTER);
+        lostServers.forEach(run.cluster()::kill);
         run.cluster().loop().runUntil(run.cluster().now() + 30 * SECOND);
         require(run.inspector().leader(new GroupRef.Meta()).isPresent(), "no meta leader was elected");
         for (int i = 0; i < streams; i++) {
@@ -97,7 +97,7 @@ public final class SuperclusterLoad {
         }
     }
 
-    private static void report(ScenarioRun run, String command) {
+    private static void runReport(ScenarioRun run, String command) {
         CommandResult result = run.nats(command);
         require(result.exit() == 0, command + ": " + result.text());
     }
@@ -113,7 +113,7 @@ public final class SuperclusterLoad {
                 .getProcessCpuTime();
     }
 
-    private static double peakHeap() {
+    private static double peakHeapBytes() {
         return ManagementFactory.getMemoryPoolMXBeans().stream()
                 .filter(pool -> pool.getType() == MemoryType.HEAP)
                 .map(MemoryPoolMXBean::getPeakUsage)

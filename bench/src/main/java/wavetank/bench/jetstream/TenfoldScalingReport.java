@@ -18,7 +18,7 @@ import java.util.Locale;
  */
 public final class TenfoldScalingReport {
     private static final int ROUNDS = 25;
-    private static final int WARM_UP = 10;
+    private static final int WARM_UP_ROUNDS = 10;
 
     private static final ThreadMXBean THREAD = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
@@ -47,8 +47,8 @@ public final class TenfoldScalingReport {
         measure("server evaluated for placement", 100_000, "servers", placements(10), placements(100));
         measure("meta entry applied", 20_000, "assignments", assignments(1_000), assignments(10_000));
         measure("assignment in a meta snapshot", 100_000, "assignments", snapshots(1_000), snapshots(10_000));
-        MetaEntryBench small = cluster(1_000);
-        MetaEntryBench large = cluster(10_000);
+        MetaEntryBench small = metaEntryBench(1_000);
+        MetaEntryBench large = metaEntryBench(10_000);
         measure("stream creation", 10_000, "streams", creations(small), creations(large));
         measure("stream update", 1_000, "streams", updates(small), updates(large));
         measure("stream moved off a removed server", 1_000, "streams per server", removals(100), removals(1_000));
@@ -64,21 +64,21 @@ public final class TenfoldScalingReport {
     }
 
     private static Variant assignments(int count) {
-        return Variant.of(count, 10_000, meta(count)::assignment);
+        return Variant.of(count, 10_000, metaStateBench(count)::assignment);
     }
 
     private static Variant snapshots(int count) {
-        return Variant.of(count, 100_000 / count, meta(count)::snapshot);
+        return Variant.of(count, 100_000 / count, metaStateBench(count)::snapshot);
     }
 
-    private static MetaStateBench meta(int assignments) {
+    private static MetaStateBench metaStateBench(int assignments) {
         MetaStateBench bench = new MetaStateBench();
         bench.assignments = assignments;
         bench.setUp();
         return bench;
     }
 
-    private static MetaEntryBench cluster(int streams) {
+    private static MetaEntryBench metaEntryBench(int streams) {
         MetaEntryBench bench = new MetaEntryBench();
         bench.assignments = streams;
         bench.setUp();
@@ -118,12 +118,12 @@ public final class TenfoldScalingReport {
 
     // ---- alternating measurement
 
-    private static void measure(String label, int units, String parameter, Variant small, Variant large) {
+    private static void measure(String label, int unitsPerRound, String parameter, Variant small, Variant large) {
         Variant[] variants = {small, large};
         double[][] nanos = new double[2][ROUNDS];
         double[] ratios = new double[ROUNDS];
         long[] bytes = new long[2];
-        for (int round = -WARM_UP; round < ROUNDS; round++) {
+        for (int round = -WARM_UP_ROUNDS; round < ROUNDS; round++) {
             for (int position = 0; position < 2; position++) {
                 int variant = Math.floorMod(round + position, 2);
                 long time = 0;
@@ -137,8 +137,8 @@ public final class TenfoldScalingReport {
                     allocated += THREAD.getCurrentThreadAllocatedBytes();
                 }
                 if (round >= 0) {
-                    nanos[variant][round] = time / (double) units;
-                    bytes[variant] = allocated / units;
+                    nanos[variant][round] = time / (double) unitsPerRound;
+                    bytes[variant] = allocated / unitsPerRound;
                 }
             }
             if (round >= 0) {

@@ -34,7 +34,7 @@ final class MicroRaftGroup {
     /** Matches the minimum election timeout of NATS. */
     private static final int HEARTBEAT_TIMEOUT_SECONDS = 4;
 
-    private static final int REPORT_SECONDS = 1_000;
+    private static final int REPORT_PERIOD_SECONDS = 1_000;
 
     /** The limit for every wait, in virtual µs. Reaching it indicates a bug in the benchmark. */
     private static final long TIMEOUT = 10 * MINUTE;
@@ -63,11 +63,11 @@ final class MicroRaftGroup {
         @Override
         public void send(RaftEndpoint target, RaftMessage message) {
             int to = ((Peer) target).number();
-            if (isOpen(from, to)) {
+            if (isLinkUp(from, to)) {
                 RaftNode node = nodes.get(to);
-                time.scheduleAt(arrival(from, to), () -> {
-                    if (isOpen(from, to)) {
-                        messages++;
+                executor.scheduleAt(nextArrivalTime(from, to), () -> {
+                    if (isLinkUp(from, to)) {
+                        deliveredMessages++;
                         node.handle(message);
                     }
                 });
@@ -76,7 +76,7 @@ final class MicroRaftGroup {
 
         @Override
         public boolean isReachable(RaftEndpoint endpoint) {
-            return isOpen(from, ((Peer) endpoint).number());
+            return isLinkUp(from, ((Peer) endpoint).number());
         }
     }
 
@@ -113,7 +113,7 @@ final class MicroRaftGroup {
         }
     }
 
-    private final VirtualTimeExecutor time = new VirtualTimeExecutor();
+    private final VirtualTimeExecutor executor = new VirtualTimeExecutor();
     private final RandomSource random;
     private final Latency latency = ClusterSpec.Network.DEFAULT.route();
     private final List<Peer> peers = new ArrayList<>();
@@ -127,7 +127,7 @@ final class MicroRaftGroup {
     private int leader = NO_PEER;
 
     private long applied;
-    private long messages;
+    private long deliveredMessages;
 
     /** Starts a group and runs until all members know the leader. */
     MicroRaftGroup(long seed, int size) {
@@ -150,15 +150,15 @@ final class MicroRaftGroup {
         RaftConfig config = RaftConfig.newBuilder()
                 .setLeaderHeartbeatPeriodSecs(HEARTBEAT_SECONDS)
                 .setLeaderHeartbeatTimeoutSecs(HEARTBEAT_TIMEOUT_SECONDS)
-                .setRaftNodeReportPublishPeriodSecs(REPORT_SECONDS)
+                .setRaftNodeReportPublishPeriodSecs(REPORT_PERIOD_SECONDS)
                 .build();
         return RaftNode.newBuilder()
                 .setGroupId("G")
                 .setLocalEndpoint(peers.get(number))
                 .setInitialGroupMembers(List.copyOf(peers))
                 .setConfig(config)
-                .setExecutor(time)
-                .setClock(time)
+                .setExecutor(executor)
+                .setClock(executor)
                 .setRandom(new Random(seed + number))
                 .setTransport(new Link(number))
                 .setStateMachine(new CountingStateMachine(number))
@@ -171,14 +171,14 @@ final class MicroRaftGroup {
         }
     }
 
-    private boolean isOpen(int from, int to) {
+    private boolean isLinkUp(int from, int to) {
         return connected[from] && connected[to];
     }
 
-    private long arrival(int from, int to) {
+    private long nextArrivalTime(int from, int to) {
         int link = from * connected.length + to;
-        long sample = latency.sample(random.bits(RandomStream.LATENCY, 0, link, time.now()));
-        lastArrival[link] = Math.max(lastArrival[link], time.now() + sample);
+        long sample = latency.sample(random.bits(RandomStream.LATENCY, 0, link, executor.now()));
+        lastArrival[link] = Math.max(lastArrival[link], executor.now() + sample);
         return lastArrival[link];
     }
 
@@ -190,18 +190,18 @@ final class MicroRaftGroup {
     }
 
     /** Returns the number of delivered messages. */
-    long messages() {
-        return messages;
+    long deliveredMessages() {
+        return deliveredMessages;
     }
 
     /** Returns the number of executed tasks. */
-    long steps() {
-        return time.steps();
+    long executedTasks() {
+        return executor.executedTasks();
     }
 
     /** Returns the virtual time in µs. */
     long now() {
-        return time.now();
+        return executor.now();
     }
 
     /** The most recently elected member. */
@@ -233,12 +233,12 @@ final class MicroRaftGroup {
 
     /** Transfers leadership to the member, retrying until the leader changes. */
     void transferLeadership(int member) {
-        long limit = time.now() + TIMEOUT;
+        long limit = executor.now() + TIMEOUT;
         int oldLeader = leader;
-        CompletableFuture<?> attempt = nodes.get(oldLeader).transferLeadership(peers.get(member));
+        CompletableFuture<?> transfer = nodes.get(oldLeader).transferLeadership(peers.get(member));
         while (leader == oldLeader) {
-            if (attempt.isCompletedExceptionally()) {
-                attempt = nodes.get(oldLeader).transferLeadership(peers.get(member));
+            if (transfer.isCompletedExceptionally()) {
+                transfer = nodes.get(oldLeader).transferLeadership(peers.get(member));
             }
             step(limit);
         }
@@ -246,7 +246,7 @@ final class MicroRaftGroup {
 
     /** Runs until the number of applied operations, summed over the members, reaches {@code count}. */
     void awaitApplied(long count) {
-        long limit = time.now() + TIMEOUT;
+        long limit = executor.now() + TIMEOUT;
         while (applied < count) {
             step(limit);
         }
@@ -254,7 +254,7 @@ final class MicroRaftGroup {
 
     /** Runs until a member other than {@code oldLeader} is the leader, and returns it. */
     int awaitLeaderOtherThan(int oldLeader) {
-        long limit = time.now() + TIMEOUT;
+        long limit = executor.now() + TIMEOUT;
         while (leader == oldLeader) {
             step(limit);
         }
@@ -263,7 +263,7 @@ final class MicroRaftGroup {
 
     /** Runs until the member follows the most recently elected leader. */
     void awaitFollows(int member) {
-        long limit = time.now() + TIMEOUT;
+        long limit = executor.now() + TIMEOUT;
         while (!peers.get(leader).equals(nodes.get(member).getTerm().getLeaderEndpoint())) {
             step(limit);
         }
@@ -276,7 +276,7 @@ final class MicroRaftGroup {
     }
 
     private void step(long limit) {
-        if (!time.step(limit)) {
+        if (!executor.step(limit)) {
             throw new IllegalStateException("timed out at virtual time " + limit);
         }
     }

@@ -14,20 +14,20 @@ import wavetank.bench.support.RaftSimulations;
  */
 public class MicroRaftReplicationBench extends BenchmarkDefaults {
     private static final int BATCH = 64;
-    private static final int PAYLOAD = 128;
-    private static final int VARIANTS = 256;
+    private static final int PAYLOAD_BYTES = 128;
+    private static final int DISTINCT_PAYLOADS = 256;
 
     @Param({"3", "5"})
     public int peers = 3;
 
     private MicroRaftGroup group = new MicroRaftGroup(RaftSimulations.SEED, peers);
-    private final byte[][] payloads = new byte[VARIANTS][PAYLOAD];
+    private final byte[][] payloads = new byte[DISTINCT_PAYLOADS][PAYLOAD_BYTES];
     private int next;
 
     @Setup
     public void setUp() {
         group = new MicroRaftGroup(RaftSimulations.SEED, peers);
-        for (int i = 0; i < VARIANTS; i++) {
+        for (int i = 0; i < DISTINCT_PAYLOADS; i++) {
             Arrays.fill(payloads[i], (byte) i);
         }
     }
@@ -46,11 +46,11 @@ public class MicroRaftReplicationBench extends BenchmarkDefaults {
     }
 
     private long replicate(int entries) {
-        long applied = group.applied();
+        long appliedBefore = group.applied();
         for (int i = 0; i < entries; i++) {
-            group.replicate(payloads[next++ & (VARIANTS - 1)]);
+            group.replicate(payloads[next++ & (DISTINCT_PAYLOADS - 1)]);
         }
-        group.awaitApplied(applied + (long) entries * peers);
+        group.awaitApplied(appliedBefore + (long) entries * peers);
         return group.now();
     }
 }

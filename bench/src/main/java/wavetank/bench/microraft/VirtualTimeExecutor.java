@@ -30,7 +30,7 @@ final class VirtualTimeExecutor extends Clock implements RaftNodeExecutor {
     private final EventQueue queue = new EventQueue();
     private final Deque<Runnable> ready = new ArrayDeque<>();
     private long now;
-    private long steps;
+    private long executedTasks;
 
     /** Returns the virtual time in µs. */
     long now() {
@@ -38,8 +38,8 @@ final class VirtualTimeExecutor extends Clock implements RaftNodeExecutor {
     }
 
     /** Returns the number of executed tasks. */
-    long steps() {
-        return steps;
+    long executedTasks() {
+        return executedTasks;
     }
 
     void scheduleAt(long time, Runnable body) {
@@ -59,7 +59,7 @@ final class VirtualTimeExecutor extends Clock implements RaftNodeExecutor {
             now = scheduled.time;
             task = scheduled.body;
         }
-        steps++;
+        executedTasks++;
         task.run();
         return true;
     }

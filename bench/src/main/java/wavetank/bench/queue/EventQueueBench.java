@@ -20,7 +20,7 @@ import wavetank.sim.loop.EventQueue;
  * <p>Target: the wheel is faster with 100 or more pending events.
  */
 public class EventQueueBench extends BenchmarkDefaults {
-    private static final int DELAYS = 4_096;
+    private static final int DELAY_COUNT = 4_096;
 
     @Param({"10", "100", "1000", "10000"})
     public int pending = 100;
@@ -42,18 +42,18 @@ public class EventQueueBench extends BenchmarkDefaults {
         wheel = new EventQueue();
         heap.clear();
         for (int i = 0; i < pending; i++) {
-            wheel.schedule(event(delay()));
-            heap.add(event(delay()));
+            wheel.schedule(event(nextDelay()));
+            heap.add(event(nextDelay()));
         }
     }
 
     /** Returns delays in µs. The array length is a power of two. */
     static long[] delays() {
         RandomSource random = new RandomSource(RaftSimulations.SEED);
-        long[] delays = new long[DELAYS];
-        for (int i = 0; i < DELAYS; i++) {
-            boolean message = random.below(5, RandomStream.TICKER, 0, i, 0) < 4;
-            delays[i] = message
+        long[] delays = new long[DELAY_COUNT];
+        for (int i = 0; i < DELAY_COUNT; i++) {
+            boolean isMessage = random.below(5, RandomStream.TICKER, 0, i, 0) < 4;
+            delays[i] = isMessage
                     ? 200 + random.below(2_000, RandomStream.TICKER, 1, i, 0)
                     : Micros.SECOND + random.below(8 * Micros.SECOND, RandomStream.TICKER, 2, i, 0);
         }
@@ -67,8 +67,8 @@ public class EventQueueBench extends BenchmarkDefaults {
         return event;
     }
 
-    private long delay() {
-        return delays[next++ & (DELAYS - 1)];
+    private long nextDelay() {
+        return delays[next++ & (DELAY_COUNT - 1)];
     }
 
     @Benchmark
@@ -78,7 +78,7 @@ public class EventQueueBench extends BenchmarkDefaults {
             throw new IllegalStateException("the event queue is empty");
         }
         long time = event.time;
-        event.time = time + delay();
+        event.time = time + nextDelay();
         wheel.schedule(event);
         return time;
     }
@@ -87,7 +87,7 @@ public class EventQueueBench extends BenchmarkDefaults {
     public long priorityQueue() {
         SequencedEvent event = heap.remove();
         long time = event.time;
-        event.time = time + delay();
+        event.time = time + nextDelay();
         event.sequence = sequence++;
         heap.add(event);
         return time;

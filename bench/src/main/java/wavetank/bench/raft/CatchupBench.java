@@ -17,8 +17,8 @@ import wavetank.sim.cluster.RaftSimulationGroup;
  * <p>Target: one operation per second, or 1 µs per entry including the follower's write and apply.
  */
 public class CatchupBench extends BenchmarkDefaults {
-    private static final int PAYLOAD = 128;
-    private static final int VARIANTS = 256;
+    private static final int PAYLOAD_BYTES = 128;
+    private static final int DISTINCT_BATCHES = 256;
 
     @Param("3")
     public int peers = 3;
@@ -39,9 +39,9 @@ public class CatchupBench extends BenchmarkDefaults {
     }
 
     private static EntryBatch[] batches() {
-        EntryBatch[] batches = new EntryBatch[VARIANTS];
-        for (int i = 0; i < VARIANTS; i++) {
-            int size = PAYLOAD + i % 8;
+        EntryBatch[] batches = new EntryBatch[DISTINCT_BATCHES];
+        for (int i = 0; i < DISTINCT_BATCHES; i++) {
+            int size = PAYLOAD_BYTES + i % 8;
             batches[i] = (Operation) () -> size;
         }
         return batches;

@@ -17,7 +17,7 @@ import wavetank.sim.cluster.RaftSimulationGroup;
  */
 public class ElectionBench extends BenchmarkDefaults {
     /** Keeps the log short, because a restart replays everything since the last snapshot. */
-    private static final int SNAPSHOT_EVERY_KILLED = 64;
+    private static final int KILL_SIMULATION_SNAPSHOT_INTERVAL = 64;
 
     @Param({"3", "5", "7"})
     public int peers = 3;
@@ -34,7 +34,7 @@ public class ElectionBench extends BenchmarkDefaults {
         disconnectSimulation = new RaftSimulation(spec);
         disconnectGroup = disconnectSimulation.addGroup(RaftSimulations.firstServers(peers));
         RaftSimulations.awaitLeaders(disconnectSimulation);
-        killSimulation = new RaftSimulation(spec.withSnapshotInterval(SNAPSHOT_EVERY_KILLED));
+        killSimulation = new RaftSimulation(spec.withSnapshotInterval(KILL_SIMULATION_SNAPSHOT_INTERVAL));
         killGroup = killSimulation.addGroup(RaftSimulations.firstServers(peers));
         RaftSimulations.awaitLeaders(killSimulation);
     }
@@ -50,9 +50,9 @@ public class ElectionBench extends BenchmarkDefaults {
     @Benchmark
     public long leaderKilled() {
         int oldLeader = killGroup.leader();
-        long elections = killGroup.elections();
+        long electionsBefore = killGroup.elections();
         killSimulation.kill(oldLeader);
-        RaftSimulations.awaitElection(killSimulation, killGroup, elections);
+        RaftSimulations.awaitElection(killSimulation, killGroup, electionsBefore);
         killSimulation.restart(oldLeader);
         RaftSimulations.awaitCaughtUp(killSimulation, killGroup, oldLeader);
         return killSimulation.digest();

@@ -39,7 +39,7 @@ public final class HeapFootprint {
     private HeapFootprint() {}
 
     public static void main(String[] args) throws JMException {
-        Map<String, Double> bytes = perGroup(true);
+        Map<String, Double> bytes = bytesPerGroup(true);
         bytes.entrySet().stream()
                 .filter(entry -> Math.abs(entry.getValue()) >= MIN_REPORTED_BYTES)
                 .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
@@ -47,14 +47,16 @@ public final class HeapFootprint {
         print(sum(bytes), "total per quiesced group");
         bytes.keySet().removeAll(STRING_CLASSES);
         print(sum(bytes), "total excluding strings");
-        print(sum(perGroup(false)), "total per active group");
+        print(sum(bytesPerGroup(false)), "total per active group");
         for (int peers : new int[] {3, 5}) {
             for (int inFlight : new int[] {1, 500}) {
-                print(perEntry(peers, inFlight, 1), "per entry in " + peers + " logs, " + inFlight + " in flight");
+                print(
+                        bytesPerOperation(peers, inFlight, 1),
+                        "per entry in " + peers + " logs, " + inFlight + " in flight");
             }
         }
         for (int batch : new int[] {2, 4, 64}) {
-            print(perEntry(3, 1, batch), "per operation in a batch of " + batch);
+            print(bytesPerOperation(3, 1, batch), "per operation in a batch of " + batch);
         }
     }
 
@@ -71,26 +73,26 @@ public final class HeapFootprint {
      *
      * @param quiesced whether the groups are quiesced
      */
-    private static Map<String, Double> perGroup(boolean quiesced) throws JMException {
-        RaftSimulation simulation = RaftSimulations.of(SERVERS);
+    private static Map<String, Double> bytesPerGroup(boolean quiesced) throws JMException {
+        RaftSimulation simulation = RaftSimulations.newSimulation(SERVERS);
         simulation.skipHeartbeats(quiesced);
-        addIdle(simulation, WARMUP_GROUPS);
-        return growth(MEASURED_GROUPS, () -> addIdle(simulation, MEASURED_GROUPS));
+        addIdleGroups(simulation, WARMUP_GROUPS);
+        return heapGrowthPerItem(MEASURED_GROUPS, () -> addIdleGroups(simulation, MEASURED_GROUPS));
     }
 
-    private static void addIdle(RaftSimulation simulation, int groups) {
+    private static void addIdleGroups(RaftSimulation simulation, int groups) {
         RaftSimulations.addGroupsWithLeaders(simulation, SERVERS, groups);
         simulation.runUntil(simulation.now() + RaftSimulations.QUIESCE_TIME);
     }
 
     /** Returns the bytes retained per proposed operation, excluding the operation itself, which is shared. */
-    private static double perEntry(int peers, int inFlight, int batch) throws JMException {
+    private static double bytesPerOperation(int peers, int inFlight, int batch) throws JMException {
         RaftSimulation simulation = new RaftSimulation(
                 RaftSimulation.Spec.of(RaftSimulations.SEED, peers).withSnapshotInterval(Integer.MAX_VALUE));
         RaftSimulationGroup group = simulation.addGroup(RaftSimulations.firstServers(peers));
         RaftSimulations.awaitLeaders(simulation);
         Operation payload = () -> 0;
-        return sum(growth(ENTRIES, () -> {
+        return sum(heapGrowthPerItem(ENTRIES, () -> {
             for (int count = 1; count <= ENTRIES; count++) {
                 group.propose(payload);
                 if (count % batch == 0) {
@@ -107,7 +109,7 @@ public final class HeapFootprint {
     }
 
     /** Runs {@code work}, which adds {@code count} items, and returns the heap growth per item by class. */
-    private static Map<String, Double> growth(int count, Runnable work) throws JMException {
+    private static Map<String, Double> heapGrowthPerItem(int count, Runnable work) throws JMException {
         liveBytesByClass();
         Map<String, Long> before = liveBytesByClass();
         Map<String, Double> bytesPerItem = new TreeMap<>();

@@ -29,11 +29,11 @@ public class IdleBench extends BenchmarkDefaults {
     @Param({"false", "true"})
     public boolean quiesced;
 
-    private RaftSimulation simulation = RaftSimulations.of(servers);
+    private RaftSimulation simulation = RaftSimulations.newSimulation(servers);
 
     @Setup
     public void setUp() {
-        simulation = RaftSimulations.of(servers);
+        simulation = RaftSimulations.newSimulation(servers);
         RaftSimulations.addGroupsWithLeaders(simulation, servers, groups);
         simulation.skipHeartbeats(quiesced);
     }

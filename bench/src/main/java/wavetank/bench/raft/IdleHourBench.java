@@ -23,12 +23,12 @@ public class IdleHourBench extends BenchmarkDefaults {
     @Param({"100", "1000", "10000"})
     public int groups = 100;
 
-    private RaftSimulation simulation = RaftSimulations.of(SERVERS);
+    private RaftSimulation simulation = RaftSimulations.newSimulation(SERVERS);
     private List<RaftSimulationGroup> raftGroups = List.of();
 
     @Setup
     public void setUp() {
-        simulation = RaftSimulations.of(SERVERS);
+        simulation = RaftSimulations.newSimulation(SERVERS);
         raftGroups = RaftSimulations.addGroupsWithLeaders(simulation, SERVERS, groups);
         simulation.runUntil(simulation.now() + 2 * Micros.SECOND);
     }

@@ -26,20 +26,20 @@ public class InvariantCheckBench extends BenchmarkDefaults {
     @Param({"off", "on"})
     public String checks = "off";
 
-    private RaftSimulation simulation = RaftSimulations.of(PEERS);
+    private RaftSimulation simulation = RaftSimulations.newSimulation(PEERS);
     private RaftSimulationGroup group = simulation.addGroup(1);
-    private RaftSimulation idle = simulation;
+    private RaftSimulation idleSimulation = simulation;
 
     @Setup
     public void setUp() {
-        simulation = RaftSimulations.of(PEERS);
+        simulation = RaftSimulations.newSimulation(PEERS);
         attachChecker(simulation, PEERS);
         group = simulation.addGroup(RaftSimulations.firstServers(PEERS));
         RaftSimulations.awaitLeaders(simulation);
-        idle = RaftSimulations.of(SERVERS);
-        attachChecker(idle, SERVERS);
-        RaftSimulations.addGroupsWithLeaders(idle, SERVERS, GROUPS);
-        idle.skipHeartbeats(false);
+        idleSimulation = RaftSimulations.newSimulation(SERVERS);
+        attachChecker(idleSimulation, SERVERS);
+        RaftSimulations.addGroupsWithLeaders(idleSimulation, SERVERS, GROUPS);
+        idleSimulation.skipHeartbeats(false);
     }
 
     private void attachChecker(RaftSimulation target, int servers) {
@@ -67,7 +67,7 @@ public class InvariantCheckBench extends BenchmarkDefaults {
     /** One simulated second of the {@link IdleBench#simulate} workload. */
     @Benchmark
     public long idleSecond() {
-        idle.runUntil(idle.now() + Micros.SECOND);
-        return idle.eventCount();
+        idleSimulation.runUntil(idleSimulation.now() + Micros.SECOND);
+        return idleSimulation.eventCount();
     }
 }

@@ -42,9 +42,9 @@ public class LeaderLossBench extends SingleGroupBenchmark {
     @Benchmark
     public int nextLeader() {
         lostLeader = group.leader();
-        long elections = group.elections();
+        long electionsBefore = group.elections();
         simulation.disconnect(lostLeader);
-        RaftSimulations.awaitElection(simulation, group, elections);
+        RaftSimulations.awaitElection(simulation, group, electionsBefore);
         return group.leader();
     }
 
@@ -52,9 +52,9 @@ public class LeaderLossBench extends SingleGroupBenchmark {
     @Benchmark
     public int nextLeaderAfterKill() {
         lostLeader = group.leader();
-        long elections = group.elections();
+        long electionsBefore = group.elections();
         simulation.kill(lostLeader);
-        RaftSimulations.awaitElection(simulation, group, elections);
+        RaftSimulations.awaitElection(simulation, group, electionsBefore);
         return group.leader();
     }
 }

@@ -28,23 +28,23 @@ public class LoadBench extends BenchmarkDefaults {
     @Param({"100", "1000"})
     public int groups = 100;
 
-    private RaftSimulation simulation = RaftSimulations.of(SERVERS);
+    private RaftSimulation simulation = RaftSimulations.newSimulation(SERVERS);
     private List<RaftSimulationGroup> raftGroups = List.of();
 
     @Setup
     public void setUp() {
-        simulation = RaftSimulations.of(SERVERS);
+        simulation = RaftSimulations.newSimulation(SERVERS);
         raftGroups = RaftSimulations.addGroupsWithLeaders(simulation, SERVERS, groups);
 
-        long first = simulation.now() + 1;
+        long firstProposalTime = simulation.now() + 1;
         for (int i = 0; i < groups; i++) {
             RaftSimulationGroup group = raftGroups.get(i);
-            group.every(first + i * PERIOD / groups, PERIOD, () -> group.proposeBatch(ENTRY));
+            group.every(firstProposalTime + i * PERIOD / groups, PERIOD, () -> group.proposeBatch(ENTRY));
         }
-        long applied = applied();
-        simulation.runUntil(first + SECOND);
-        if (applied() - applied < 9L * 3 * groups) {
-            throw new IllegalStateException("too few entries: " + (applied() - applied));
+        long appliedBefore = applied();
+        simulation.runUntil(firstProposalTime + SECOND);
+        if (applied() - appliedBefore < 9L * 3 * groups) {
+            throw new IllegalStateException("too few entries: " + (applied() - appliedBefore));
         }
     }
 

@@ -23,17 +23,17 @@ public class ReplicationBench extends BenchmarkDefaults {
     private static final int BATCH = 64;
 
     /** The nominal payload size of an operation, in bytes. */
-    private static final int PAYLOAD = 128;
+    private static final int PAYLOAD_BYTES = 128;
 
-    private static final int VARIANTS = 256;
+    private static final int DISTINCT_PAYLOADS = 256;
 
     @Param({"3", "5"})
     public int peers = 3;
 
     private RaftSimulation simulation = new RaftSimulation(RaftSimulation.Spec.of(RaftSimulations.SEED, peers));
     private RaftSimulationGroup group = simulation.addGroup(1);
-    private final Operation[] operations = new Operation[VARIANTS];
-    private final EntryBatch[] batches = new EntryBatch[VARIANTS];
+    private final Operation[] operations = new Operation[DISTINCT_PAYLOADS];
+    private final EntryBatch[] batches = new EntryBatch[DISTINCT_PAYLOADS];
     private int next;
 
     @Setup
@@ -41,8 +41,8 @@ public class ReplicationBench extends BenchmarkDefaults {
         simulation = new RaftSimulation(RaftSimulation.Spec.of(RaftSimulations.SEED, peers));
         group = simulation.addGroup(RaftSimulations.firstServers(peers));
         RaftSimulations.awaitLeaders(simulation);
-        for (int i = 0; i < VARIANTS; i++) {
-            int size = PAYLOAD + i % 8;
+        for (int i = 0; i < DISTINCT_PAYLOADS; i++) {
+            int size = PAYLOAD_BYTES + i % 8;
             operations[i] = () -> size;
             batches[i] = EntryBatch.of(Collections.nCopies(BATCH, operations[i]));
         }
@@ -64,17 +64,17 @@ public class ReplicationBench extends BenchmarkDefaults {
     /** Keeps one entry in flight at a time and sends it through the proposal queue. */
     @Benchmark
     public long proposed() {
-        long applied = group.applied();
-        if (!group.propose(operations[next++ & (VARIANTS - 1)])) {
+        long appliedBefore = group.applied();
+        if (!group.propose(operations[next++ & (DISTINCT_PAYLOADS - 1)])) {
             throw new IllegalStateException("the leader rejected the proposal");
         }
         group.flush();
-        RaftSimulations.awaitApplied(simulation, group, applied + peers);
+        RaftSimulations.awaitApplied(simulation, group, appliedBefore + peers);
         return simulation.now();
     }
 
     private long replicate(EntryBatch[] entries) {
-        RaftSimulations.replicate(simulation, group, entries[next++ & (VARIANTS - 1)], peers);
+        RaftSimulations.replicate(simulation, group, entries[next++ & (DISTINCT_PAYLOADS - 1)], peers);
         return simulation.now();
     }
 }

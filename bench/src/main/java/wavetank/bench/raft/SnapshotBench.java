@@ -27,12 +27,12 @@ import wavetank.sim.cluster.RaftSimulationGroup;
 @OutputTimeUnit(NANOSECONDS)
 public class SnapshotBench extends BenchmarkDefaults {
     private static final int PEERS = 3;
-    private static final int PAYLOAD = 128;
+    private static final int PAYLOAD_BYTES = 128;
 
     @Param({"1000", "100000"})
     public int entries = 1_000;
 
-    private final EntryBatch[] batches = {(Operation) () -> PAYLOAD};
+    private final EntryBatch[] batches = {(Operation) () -> PAYLOAD_BYTES};
     private RaftSimulation simulation = new RaftSimulation(RaftSimulation.Spec.of(RaftSimulations.SEED, PEERS));
     private RaftSimulationGroup group = simulation.addGroup(1);
 

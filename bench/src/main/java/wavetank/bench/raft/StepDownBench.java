@@ -12,11 +12,11 @@ public class StepDownBench extends SingleGroupBenchmark {
     @Benchmark
     public long transfer() {
         int oldLeader = group.leader();
-        long elections = group.elections();
+        long electionsBefore = group.elections();
         if (!group.stepDown()) {
             throw new IllegalStateException("the leader did not step down");
         }
-        RaftSimulations.awaitElection(simulation, group, elections);
+        RaftSimulations.awaitElection(simulation, group, electionsBefore);
         RaftSimulations.awaitCaughtUp(simulation, group, oldLeader);
         return simulation.digest();
     }

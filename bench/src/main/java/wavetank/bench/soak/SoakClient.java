@@ -30,7 +30,7 @@ final class SoakClient {
     private final byte[] readBuffer = new byte[8 << 10];
     private volatile boolean stopped;
     private final AtomicLong connections = new AtomicLong();
-    private final AtomicLong messages = new AtomicLong();
+    private final AtomicLong commandsSent = new AtomicLong();
 
     SoakClient(ServedCluster cluster, long seed) {
         this.cluster = cluster;
@@ -54,8 +54,8 @@ final class SoakClient {
     }
 
     /** Returns the number of commands sent so far. */
-    long messages() {
-        return messages.get();
+    long commandsSent() {
+        return commandsSent.get();
     }
 
     private void run() {
@@ -100,14 +100,14 @@ final class SoakClient {
     /**
      * Sends a random mix of commands.
      *
-     * @param reads whether the client reads the server's output
+     * @param readsOutput whether the client reads the server's output
      */
-    private void sendTraffic(Socket socket, boolean reads) throws IOException {
+    private void sendTraffic(Socket socket, boolean readsOutput) throws IOException {
         send(socket.getOutputStream(), LOGIN + "SUB " + inbox + "* 1\r\nSUB " + randomSubject() + " 2\r\n");
-        int steps = 10 + random.nextInt(100);
-        for (int i = 0; i < steps && !stopped; i++) {
+        int commandCount = 10 + random.nextInt(100);
+        for (int i = 0; i < commandCount && !stopped; i++) {
             send(socket.getOutputStream(), nextCommand());
-            if (reads) {
+            if (readsOutput) {
                 drain(socket.getInputStream());
             }
             sleep(10 + random.nextInt(190));
@@ -120,7 +120,7 @@ final class SoakClient {
     }
 
     private String nextCommand() {
-        messages.incrementAndGet();
+        commandsSent.incrementAndGet();
         return switch (random.nextInt(8)) {
             case 0 -> "PUB $JS.API.STREAM.INFO.SOAK " + inbox + "i 0\r\n\r\n";
             case 1 -> "PUB $JS.API.CONSUMER.MSG.NEXT.SOAK.C " + inbox + "n " + PULL.length() + "\r\n" + PULL + "\r\n";

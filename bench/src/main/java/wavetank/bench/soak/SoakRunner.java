@@ -12,8 +12,9 @@ import wavetank.sim.serve.ServedCluster;
 import wavetank.sim.serve.SessionRecording;
 
 /**
- * Soak test of a {@link ServedCluster}. Well-behaved and misbehaving clients run while servers are killed, stopped, paused and
- * isolated. It prints the live heap and the slowest control command ten times, and fails if the heap keeps growing.
+ * Soak test of a {@link ServedCluster}. Well-behaved and misbehaving clients run while servers are killed, stopped,
+ * paused and isolated. It prints the live heap and the slowest control command ten times, and fails if the heap keeps
+ * growing.
  *
  * <pre>
  * java -cp bench/target/benchmarks.jar wavetank.bench.soak.SoakRunner SECONDS CLIENTS SPEED SEED [replay]
@@ -24,7 +25,7 @@ import wavetank.sim.serve.SessionRecording;
 public final class SoakRunner {
     private static final int REPORT_COUNT = 10;
     private static final double MAX_HEAP_GROWTH = 1.25;
-    private static final double MILLION = 1e6;
+    private static final double NANOS_PER_MILLI = 1e6;
     private static final String TOPOLOGY = "C1:3";
     private static final List<String> SETUP_COMMANDS = List.of(
             "nats stream add SOAK --subjects soak.> --replicas 3 --max-msgs 5000 --defaults",
@@ -45,22 +46,22 @@ public final class SoakRunner {
         long seconds = Long.parseLong(args[0]);
         int clients = Integer.parseInt(args[1]);
         long seed = Long.parseLong(args[3]);
-        List<String> lines = new ArrayList<>();
-        Optional<Consumer<String>> record = args.length > 4 ? Optional.of(lines::add) : Optional.empty();
+        List<String> recordedLines = new ArrayList<>();
+        Optional<Consumer<String>> recorder = args.length > 4 ? Optional.of(recordedLines::add) : Optional.empty();
         ServedCluster cluster = ServedCluster.start(new ServedCluster.Settings(
                 new SessionRecording.Source(TOPOLOGY, ""),
                 seed,
                 List.of(),
                 List.of(),
                 args[2],
-                record,
+                recorder,
                 Optional.empty()));
         boolean passed;
         try (cluster) {
             passed = new SoakRunner(cluster, seed).run(seconds, clients);
         }
-        if (record.isPresent()) {
-            SessionRecording.ReplayResult outcome = SessionRecording.replay(lines, Optional.empty());
+        if (recorder.isPresent()) {
+            SessionRecording.ReplayResult outcome = SessionRecording.replay(recordedLines, Optional.empty());
             System.out.printf(
                     Locale.ROOT,
                     "replayed %,d inputs: %s%n",
@@ -71,29 +72,30 @@ public final class SoakRunner {
         System.exit(passed ? 0 : 1);
     }
 
-    private boolean run(long seconds, int count) throws InterruptedException {
-        SETUP_COMMANDS.forEach(this::control);
+    private boolean run(long seconds, int clientCount) throws InterruptedException {
+        SETUP_COMMANDS.forEach(this::executeCommand);
         List<SoakClient> clients = new ArrayList<>();
-        for (int i = 0; i < count; i++) {
+        for (int i = 0; i < clientCount; i++) {
             clients.add(new SoakClient(cluster, random.nextLong()));
         }
         clients.forEach(SoakClient::start);
-        List<Double> heaps = new ArrayList<>();
-        long begin = System.nanoTime();
+        List<Double> heapSamples = new ArrayList<>();
+        long startNanos = System.nanoTime();
         for (int i = 1; i <= REPORT_COUNT && cluster.failure() == null; i++) {
             slowestCommandNanos = 0;
-            injectFaultsUntil(begin + TimeUnit.SECONDS.toNanos(seconds) * i / REPORT_COUNT);
-            heaps.add(heapMebibytes());
+            injectFaultsUntil(startNanos + TimeUnit.SECONDS.toNanos(seconds) * i / REPORT_COUNT);
+            heapSamples.add(heapMebibytes());
             System.out.printf(
                     Locale.ROOT,
-                    "%4d s  heap %5.1f MiB  connections %,7d  commands %,10d  faults %4d  slowest control command %.0f ms  %s%n",
+                    "%4d s  heap %5.1f MiB  connections %,7d  commands %,10d  faults %4d"
+                            + "  slowest command %.0f ms  %s%n",
                     seconds * i / REPORT_COUNT,
-                    heaps.get(i - 1),
+                    heapSamples.get(i - 1),
                     clients.stream().mapToLong(SoakClient::connections).sum(),
-                    clients.stream().mapToLong(SoakClient::messages).sum(),
+                    clients.stream().mapToLong(SoakClient::commandsSent).sum(),
                     faults,
-                    slowestCommandNanos / MILLION,
-                    control("status").text());
+                    slowestCommandNanos / NANOS_PER_MILLI,
+                    executeCommand("status").text());
         }
         for (SoakClient client : clients) {
             client.stop();
@@ -103,8 +105,8 @@ public final class SoakRunner {
             failure.printStackTrace();
             return false;
         }
-        boolean stable = max(heaps.subList(REPORT_COUNT / 2, REPORT_COUNT))
-                <= MAX_HEAP_GROWTH * max(heaps.subList(1, REPORT_COUNT / 2));
+        boolean stable = max(heapSamples.subList(REPORT_COUNT / 2, REPORT_COUNT))
+                <= MAX_HEAP_GROWTH * max(heapSamples.subList(1, REPORT_COUNT / 2));
         System.out.println(stable ? "heap is stable" : "HEAP IS GROWING");
         return stable;
     }
@@ -120,9 +122,10 @@ public final class SoakRunner {
     }
 
     /** Injects or reverts a random fault about once per second. */
-    private void injectFaultsUntil(long end) throws InterruptedException {
-        while (System.nanoTime() < end && cluster.failure() == null) {
-            Thread.sleep(Math.min(200 + random.nextInt(1_500), Math.max(1, (end - System.nanoTime()) / 1_000_000)));
+    private void injectFaultsUntil(long endNanos) throws InterruptedException {
+        while (System.nanoTime() < endNanos && cluster.failure() == null) {
+            Thread.sleep(
+                    Math.min(200 + random.nextInt(1_500), Math.max(1, (endNanos - System.nanoTime()) / 1_000_000)));
             if (undoCommand.isEmpty()) {
                 String server =
                         cluster.servers().get(random.nextInt(cluster.servers().size()));
@@ -132,23 +135,23 @@ public final class SoakRunner {
                     case 2 -> injectFault("isolate " + server, "heal all");
                     default -> injectFault("stop " + server, "start " + server);
                 }
-            } else if (control(undoCommand).isOk()) {
+            } else if (executeCommand(undoCommand).isOk()) {
                 undoCommand = "";
             }
         }
     }
 
     private void injectFault(String line, String undo) {
-        if (control(line).isOk()) {
+        if (executeCommand(line).isOk()) {
             faults++;
             undoCommand = undo;
         }
     }
 
-    private ControlResponse control(String line) {
-        long begin = System.nanoTime();
+    private ControlResponse executeCommand(String line) {
+        long startNanos = System.nanoTime();
         ControlResponse response = cluster.execute(line);
-        slowestCommandNanos = Math.max(slowestCommandNanos, System.nanoTime() - begin);
+        slowestCommandNanos = Math.max(slowestCommandNanos, System.nanoTime() - startNanos);
         return response;
     }
 }

@@ -18,11 +18,11 @@ public final class RaftSimulations {
     /** The time after an election by which an idle group is quiesced, in virtual µs. */
     public static final long QUIESCE_TIME = MINUTE;
 
-    private static final int IN_FLIGHT = 512;
+    private static final int MAX_IN_FLIGHT = 512;
 
     private RaftSimulations() {}
 
-    public static RaftSimulation of(int servers) {
+    public static RaftSimulation newSimulation(int servers) {
         return new RaftSimulation(RaftSimulation.Spec.of(SEED, servers));
     }
 
@@ -48,9 +48,9 @@ public final class RaftSimulations {
     }
 
     /** Runs until the group elects a leader, that is, until its election count differs from the given count. */
-    public static void awaitElection(RaftSimulation simulation, RaftSimulationGroup group, long elections) {
+    public static void awaitElection(RaftSimulation simulation, RaftSimulationGroup group, long electionsBefore) {
         long limit = simulation.now() + TIMEOUT;
-        while (group.elections() == elections) {
+        while (group.elections() == electionsBefore) {
             step(simulation, limit);
         }
     }
@@ -58,9 +58,9 @@ public final class RaftSimulations {
     /** Disconnects the leader, waits for a new one, then reconnects the old leader and waits until it has caught up. */
     public static void failOver(RaftSimulation simulation, RaftSimulationGroup group) {
         int oldLeader = group.leader();
-        long elections = group.elections();
+        long electionsBefore = group.elections();
         simulation.disconnect(oldLeader);
-        awaitElection(simulation, group, elections);
+        awaitElection(simulation, group, electionsBefore);
         simulation.reconnect(oldLeader);
         awaitCaughtUp(simulation, group, oldLeader);
     }
@@ -106,11 +106,11 @@ public final class RaftSimulations {
     public static void replicate(
             RaftSimulation simulation, RaftSimulationGroup group, EntryBatch[] batches, int count) {
         int members = Long.bitCount(group.node(group.leader()).peers());
-        for (int done = 0; done < count; done += IN_FLIGHT) {
-            int chunk = Math.min(IN_FLIGHT, count - done);
+        for (int proposedCount = 0; proposedCount < count; proposedCount += MAX_IN_FLIGHT) {
+            int chunk = Math.min(MAX_IN_FLIGHT, count - proposedCount);
             long applied = group.applied();
             for (int i = 0; i < chunk; i++) {
-                if (!group.proposeBatch(batches[(done + i) % batches.length])) {
+                if (!group.proposeBatch(batches[(proposedCount + i) % batches.length])) {
                     throw new IllegalStateException("the leader rejected the proposal");
                 }
             }

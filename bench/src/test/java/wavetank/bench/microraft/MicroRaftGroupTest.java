@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class MicroRaftGroupTest {
     private static final int PEERS = 5;
 
-    private static List<Long> elections(long seed) {
+    private static List<Long> countersAfterFailovers(long seed) {
         MicroRaftGroup group = new MicroRaftGroup(seed, PEERS);
         for (int i = 0; i < 20; i++) {
             int oldLeader = group.leader();
@@ -21,12 +21,14 @@ class MicroRaftGroupTest {
             group.reconnect(oldLeader);
             group.awaitFollows(oldLeader);
         }
-        return List.of(group.now(), group.steps(), group.messages());
+        return List.of(group.now(), group.executedTasks(), group.deliveredMessages());
     }
 
     @Test
     void seedDeterminesRun() {
-        assertThat(elections(1)).isEqualTo(elections(1)).isNotEqualTo(elections(2));
+        assertThat(countersAfterFailovers(1))
+                .isEqualTo(countersAfterFailovers(1))
+                .isNotEqualTo(countersAfterFailovers(2));
     }
 
     @Test

@@ -24,8 +24,8 @@ class HeapFootprintTest {
                 .start();
         String table = new String(process.getInputStream().readAllBytes(), UTF_8);
         assertThat(bytes(table, "total excluding strings")).as(table).isBetween(256.0, 1_024.0);
-        for (String logs : List.of("3 logs, 1 ", "3 logs, 500 ", "5 logs, 1 ", "5 logs, 500 ")) {
-            assertThat(bytes(table, "per entry in " + logs)).as(table).isBetween(4.0, 8.0);
+        for (String labelSuffix : List.of("3 logs, 1 ", "3 logs, 500 ", "5 logs, 1 ", "5 logs, 500 ")) {
+            assertThat(bytes(table, "per entry in " + labelSuffix)).as(table).isBetween(4.0, 8.0);
         }
     }
 

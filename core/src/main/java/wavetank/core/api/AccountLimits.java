@@ -15,7 +15,7 @@ public record AccountLimits(
     public static final AccountLimits UNLIMITED = new AccountLimits(-1, -1, -1, -1, -1, -1, -1, false);
 
     /** Returns the byte limit for the given storage type, or −1 if unlimited. */
-    public long max(Storage kind) {
-        return kind == Storage.FILE ? maxStorage : maxMemory;
+    public long maxBytes(Storage storage) {
+        return storage == Storage.FILE ? maxStorage : maxMemory;
     }
 }

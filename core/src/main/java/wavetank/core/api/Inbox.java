@@ -24,7 +24,7 @@ public record Inbox(int server, long client, long request, String subject, @Null
     }
 
     /** Returns whether the response is published on a subject. */
-    public boolean isSubject() {
+    public boolean hasSubject() {
         return !subject.isEmpty();
     }
 

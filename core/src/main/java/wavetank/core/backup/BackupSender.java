@@ -53,7 +53,7 @@ public final class BackupSender {
     private final Runnable onFinished;
     private final Runnable interestListener = this::onInterestChanged;
     private int credits;
-    private int sent;
+    private int sentChunks;
     private boolean started;
     private boolean finished;
 
@@ -130,12 +130,12 @@ public final class BackupSender {
                 if (chunk.length > 0) {
                     deliver(Headers.NONE, chunk, "");
                 }
-                finish(sent == 0 ? "" : "204", "");
+                finish(sentChunks == 0 ? "" : "204", "");
             } else {
                 credits--;
-                sent++;
-                deliver(Headers.NONE, chunk, ackSubject + "." + chunk.length + "." + sent);
-                int chunkNumber = sent;
+                sentChunks++;
+                deliver(Headers.NONE, chunk, ackSubject + "." + chunk.length + "." + sentChunks);
+                int chunkNumber = sentChunks;
                 env.scheduler().schedule(ACK_TIMEOUT, () -> onAckTimeout(chunkNumber));
             }
         }
@@ -143,7 +143,7 @@ public final class BackupSender {
 
     /** Ends the transfer with status 408 if no chunk has been sent after the given one. */
     private void onAckTimeout(int chunkNumber) {
-        if (chunkNumber == sent) {
+        if (chunkNumber == sentChunks) {
             finish("408", "No Flow Response");
         }
     }

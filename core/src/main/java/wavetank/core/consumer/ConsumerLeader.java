@@ -32,7 +32,7 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
     private static final int DEFAULT_MAX_MESSAGE_BYTES = 1 << 20;
 
     private static final long JITTER_MIN = 100 * MILLISECOND;
-    private static final long JITTER = 900 * MILLISECOND;
+    private static final long JITTER_RANGE = 900 * MILLISECOND;
 
     /** A message matched with its recipient. {@code request} is null for a push consumer. */
     private record PreparedDelivery(
@@ -59,7 +59,7 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
     private long delayedUntil;
     private long pausedUntil;
     private long timerAt = NEVER;
-    private boolean running;
+    private boolean delivering;
     private boolean stopped;
 
     ConsumerLeader(
@@ -102,11 +102,11 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
 
     /** Applies a configuration update (NATS {@code updateConfig}). */
     void update(ConsumerConfig newConfig, List<String> newFilters) {
-        ConsumerConfig old = config;
+        ConsumerConfig oldConfig = config;
         config = newConfig;
         pending.update(newConfig, newFilters, env.now());
         pulls.update(newConfig);
-        if (old.rateLimitBps() != newConfig.rateLimitBps()) {
+        if (oldConfig.rateLimitBps() != newConfig.rateLimitBps()) {
             configureRateLimit();
         }
         PushTarget target = push;
@@ -116,25 +116,25 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
             pending.expireAll(env.now());
             configurePushTarget();
         }
-        if (old.inactiveThresholdNanos() != newConfig.inactiveThresholdNanos()) {
+        if (oldConfig.inactiveThresholdNanos() != newConfig.inactiveThresholdNanos()) {
             inactivity.start(inactiveThreshold(), env.now());
         }
-        if (pauseEnd(old) != pauseEnd(newConfig)) {
+        if (pauseEnd(oldConfig) != pauseEnd(newConfig)) {
             pausedUntil = pauseEnd(newConfig);
             node.onPauseChanged();
         }
-        if (targetChanged || old.maxAckPending() != newConfig.maxAckPending()) {
+        if (targetChanged || oldConfig.maxAckPending() != newConfig.maxAckPending()) {
             deliverAvailable();
         } else {
-            arm();
+            armTimer();
         }
     }
 
     private void configureRateLimit() {
-        int configured = store.config().maxMsgSize();
+        int maxMsgSize = store.config().maxMsgSize();
         rateLimiter = config.rateLimitBps() > 0
                 ? new DeliveryRateLimiter(
-                        config.rateLimitBps(), configured > 0 ? configured : DEFAULT_MAX_MESSAGE_BYTES)
+                        config.rateLimitBps(), maxMsgSize > 0 ? maxMsgSize : DEFAULT_MAX_MESSAGE_BYTES)
                 : null;
     }
 
@@ -157,12 +157,12 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
 
     /** Delivers messages until none is available or no recipient can accept one. */
     void deliverAvailable() {
-        if (running) {
+        if (delivering) {
             return;
         }
-        running = true;
+        delivering = true;
         while (!stopped && delayed == null && canDeliver() && deliverNext()) {}
-        running = false;
+        delivering = false;
         if (!stopped) {
             onIdle();
         }
@@ -182,7 +182,7 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
         if (delayed == null) {
             pulls.sweep(!pending.isFull());
         }
-        arm();
+        armTimer();
     }
 
     private boolean deliverNext() {
@@ -215,11 +215,11 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
 
     private long computeDelay(PreparedDelivery prepared) {
         ReplayPacer pacer = replay;
-        DeliveryRateLimiter limit = rateLimiter;
+        DeliveryRateLimiter limiter = rateLimiter;
         long delay = pacer == null ? 0 : pacer.delay(prepared.next().message().timeMicros());
-        return limit == null
+        return limiter == null
                 ? delay
-                : delay + limit.reserve(env.now() + delay, prepared.delivery().size());
+                : delay + limiter.reserve(env.now() + delay, prepared.delivery().size());
     }
 
     private Delivery buildDelivery(PendingMessages.NextMessage next) {
@@ -233,7 +233,7 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
                 consumerSeq,
                 env.clock().instant(message.timeMicros()),
                 pending.numPending());
-        Delivery full = new Delivery(
+        Delivery delivery = new Delivery(
                 node.stream(),
                 node.name(),
                 message.subject(),
@@ -243,7 +243,7 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
                 message.seq(),
                 consumerSeq,
                 next.count());
-        return config.headersOnly() ? full.withoutPayload() : full;
+        return config.headersOnly() ? delivery.withoutPayload() : delivery;
     }
 
     private void deliver(PreparedDelivery prepared) {
@@ -340,7 +340,7 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
         } else if (mayUnblock) {
             deliverAvailable();
         } else {
-            arm();
+            armTimer();
         }
     }
 
@@ -394,18 +394,18 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
      * consumer's filters, in which case it is treated as an individual delete.
      */
     void onPurged(String filter, PurgeResult purged, boolean isSingleMatch, ConsumerState state) {
-        StoredMessage single = isSingleMatch ? purged.singleMessage() : null;
+        StoredMessage removedMessage = isSingleMatch ? purged.singleMessage() : null;
         if (purged.singleMessage() == null && purged.count() > 0) {
             pending.recount();
         }
-        if (single != null) {
-            pending.discountRemoved(single.seq());
+        if (removedMessage != null) {
+            pending.discountRemoved(removedMessage.seq());
         }
         if (pending.onPurged(filter)) {
             state.restore(pending.snapshot());
         }
-        if (single != null) {
-            pending.releaseRemoved(single.seq());
+        if (removedMessage != null) {
+            pending.releaseRemoved(removedMessage.seq());
         }
     }
 
@@ -420,7 +420,7 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
         return Math.min(due, isPaused() ? pausedUntil : NEVER);
     }
 
-    private void arm() {
+    private void armTimer() {
         long due = nextDeadline();
         if (!stopped && due < timerAt) {
             timerAt = due;
@@ -437,7 +437,7 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
         long now = env.now();
         if (pausedUntil == 0 && nextDeadline() > now) {
             // The deadline moved after the timer was armed.
-            arm();
+            armTimer();
             return;
         }
         if (pending.deadline() <= now) {
@@ -449,10 +449,10 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
             pausedUntil = 0;
             node.onPauseChanged();
         }
-        PreparedDelivery ready = delayed;
-        if (ready != null && delayedUntil <= now) {
+        PreparedDelivery delayedDelivery = delayed;
+        if (delayedDelivery != null && delayedUntil <= now) {
             delayed = null;
-            deliver(ready);
+            deliver(delayedDelivery);
         }
         PushTarget target = push;
         if (target != null) {
@@ -466,15 +466,15 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
 
     /** Returns the inactive threshold in µs. Pull consumers get 100 ms to 1 s of jitter added. */
     private long inactiveThreshold() {
-        long configured = config.inactiveThresholdNanos() / NANOS_PER_MICRO;
-        if (configured == 0 || !config.isPull()) {
-            return configured;
+        long threshold = config.inactiveThresholdNanos() / NANOS_PER_MICRO;
+        if (threshold == 0 || !config.isPull()) {
+            return threshold;
         }
-        return configured
+        return threshold
                 + JITTER_MIN
                 + env.random()
                         .below(
-                                JITTER,
+                                JITTER_RANGE,
                                 RandomStream.TICKER,
                                 env.server(),
                                 node.name().hashCode(),

@@ -67,7 +67,7 @@ public final class ConsumerNode implements StateMachine, PendingMessages.ChangeL
     private @Nullable ConsumerInfo initialInfo;
 
     /** Whether the start sequence has been selected. */
-    private boolean started;
+    private boolean startSequenceSelected;
 
     /** Whether to start at sequence 1 regardless of the deliver policy. */
     private boolean startsAtFirstSeq;
@@ -99,7 +99,7 @@ public final class ConsumerNode implements StateMachine, PendingMessages.ChangeL
         this.state = state;
         this.snapshots = new ConsumerSnapshotPolicy(env, state);
         this.listener = listener;
-        this.started = state.hasStarted();
+        this.startSequenceSelected = state.hasStarted();
     }
 
     // ---- lifecycle
@@ -137,10 +137,10 @@ public final class ConsumerNode implements StateMachine, PendingMessages.ChangeL
 
     /** Applies a configuration update. Returns whether the filter subjects changed. */
     public boolean update(ConsumerConfig newConfig) {
-        List<String> old = filters;
+        List<String> oldFilters = filters;
         config = newConfig;
         filters = newConfig.filters();
-        boolean filtersChanged = !Set.copyOf(old).equals(Set.copyOf(filters));
+        boolean filtersChanged = !Set.copyOf(oldFilters).equals(Set.copyOf(filters));
         ConsumerLeader leader = leaderState;
         if (leader != null) {
             leader.update(newConfig, filters);
@@ -219,7 +219,7 @@ public final class ConsumerNode implements StateMachine, PendingMessages.ChangeL
                         ? state.redelivered().size()
                         : leader.pendingMessages().redeliveredCount(),
                 leader == null ? 0 : leader.pulls().numWaiting(),
-                leader == null ? 0 : leader.pendingMessages().checkedNumPending(),
+                leader == null ? 0 : leader.pendingMessages().cappedNumPending(),
                 cluster,
                 leader != null && leader.isPushBound(),
                 isPaused(),
@@ -233,9 +233,11 @@ public final class ConsumerNode implements StateMachine, PendingMessages.ChangeL
      * calls return the current info (NATS {@code initialInfo}).
      */
     public ConsumerInfo initialInfo(@Nullable ClusterInfo cluster, ConsumerConfig reportedConfig) {
-        ConsumerInfo first = initialInfo;
+        ConsumerInfo capturedInfo = initialInfo;
         initialInfo = null;
-        return first == null ? info(cluster, reportedConfig) : first.withClusterAndConfig(cluster, reportedConfig);
+        return capturedInfo == null
+                ? info(cluster, reportedConfig)
+                : capturedInfo.withClusterAndConfig(cluster, reportedConfig);
     }
 
     /** Discards the initial info when no create request is waiting for it. */
@@ -264,7 +266,7 @@ public final class ConsumerNode implements StateMachine, PendingMessages.ChangeL
         ConsumerLeader leader = leaderState;
         return leader == null
                 ? store.countFrom(state.deliveredStream() + 1, filters)
-                : leader.pendingMessages().checkedNumPending();
+                : leader.pendingMessages().cappedNumPending();
     }
 
     /** Returns whether this replica processes acknowledgments. */
@@ -356,8 +358,8 @@ public final class ConsumerNode implements StateMachine, PendingMessages.ChangeL
     public void onPurged(String filter, PurgeResult purged) {
         ConsumerLeader leader = leaderState;
         if (leader != null) {
-            StoredMessage single = purged.singleMessage();
-            leader.onPurged(filter, purged, single != null && matchesFilter(single.subject()), state);
+            StoredMessage removedMessage = purged.singleMessage();
+            leader.onPurged(filter, purged, removedMessage != null && matchesFilter(removedMessage.subject()), state);
         }
     }
 
@@ -488,7 +490,7 @@ public final class ConsumerNode implements StateMachine, PendingMessages.ChangeL
         } else if (op instanceof ConsumerOp.Ack ack) {
             applyAck(ack);
         } else if (op instanceof ConsumerOp.Skip skip) {
-            started = true;
+            startSequenceSelected = true;
             state.skipTo(skip.nextSeq(), config.ackPolicy());
         } else if (op instanceof ConsumerOp.PullRequestChange request) {
             if (!isLeader()) {
@@ -523,13 +525,13 @@ public final class ConsumerNode implements StateMachine, PendingMessages.ChangeL
     }
 
     private void applyAck(ConsumerOp.Ack ack) {
-        long first = config.ackPolicy().isCumulative() ? state.floorStream() + 1 : ack.streamSeq();
+        long firstAckedSeq = config.ackPolicy().isCumulative() ? state.floorStream() + 1 : ack.streamSeq();
         state.applyAck(ack, config.ackPolicy(), env.now());
         ConsumerLeader leader = leaderState;
         if (leader != null) {
             leader.onAckCommitted(ack.streamSeq());
         }
-        for (long seq = first; seq <= ack.streamSeq(); seq++) {
+        for (long seq = firstAckedSeq; seq <= ack.streamSeq(); seq++) {
             listener.onAcknowledged(this, seq);
         }
     }
@@ -591,12 +593,12 @@ public final class ConsumerNode implements StateMachine, PendingMessages.ChangeL
 
     /** Selects and replicates the start sequence of a new consumer. Returns null if it was already selected. */
     private @Nullable StartSequence selectStartSequence() {
-        if (started || state.hasStarted()) {
+        if (startSequenceSelected || state.hasStarted()) {
             return null;
         }
-        started = true;
-        StartSequence chosen = StartSequence.select(config, store, filters, env.clock());
-        StartSequence start = startsAtFirstSeq ? chosen.withFirstSeq() : chosen;
+        startSequenceSelected = true;
+        StartSequence policyStart = StartSequence.select(config, store, filters, env.clock());
+        StartSequence start = startsAtFirstSeq ? policyStart.withFirstSeq() : policyStart;
         if (isReplicated()) {
             submit(new ConsumerOp.Skip(start.nextSeq()));
         } else {

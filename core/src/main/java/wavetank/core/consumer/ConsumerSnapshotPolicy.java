@@ -27,7 +27,7 @@ final class ConsumerSnapshotPolicy {
     /** The Raft node, or null if the consumer is unreplicated or stopped. */
     private @Nullable RaftMember member;
 
-    private long takenAt;
+    private long lastSnapshotAt;
 
     ConsumerSnapshotPolicy(ServerContext env, ConsumerState state) {
         this.env = env;
@@ -37,9 +37,9 @@ final class ConsumerSnapshotPolicy {
     /** Starts the periodic timer when the replica joins a Raft group. */
     void start(RaftMember raft) {
         member = raft;
-        long phase = env.random()
+        long jitter = env.random()
                 .below(JITTER, RandomStream.TICKER, env.server(), raft.group().hashCode(), env.now());
-        arm(raft, PERIOD + phase);
+        scheduleTick(raft, PERIOD + jitter);
     }
 
     /** Stops taking snapshots. */
@@ -49,7 +49,7 @@ final class ConsumerSnapshotPolicy {
 
     void takeIfLarge() {
         RaftMember raft = member;
-        if (raft == null || env.now() - takenAt < MIN_INTERVAL) {
+        if (raft == null || env.now() - lastSnapshotAt < MIN_INTERVAL) {
             return;
         }
         long entries = raft.view().applied() - raft.view().snapshotIndex();
@@ -65,7 +65,7 @@ final class ConsumerSnapshotPolicy {
         }
     }
 
-    private void arm(RaftMember raft, long period) {
+    private void scheduleTick(RaftMember raft, long period) {
         env.scheduler().schedule(period, () -> onTick(raft, period));
     }
 
@@ -76,11 +76,11 @@ final class ConsumerSnapshotPolicy {
         if (raft.view().applied() > raft.view().snapshotIndex()) {
             take(raft);
         }
-        arm(raft, period);
+        scheduleTick(raft, period);
     }
 
     private void take(RaftMember raft) {
-        takenAt = env.now();
+        lastSnapshotAt = env.now();
         raft.snapshot(state.snapshot(), false);
     }
 }

@@ -237,14 +237,14 @@ public final class ConsumerState {
     }
 
     SequenceInfo deliveredInfo(WallClock clock) {
-        return new SequenceInfo(deliveredConsumer, deliveredStream, time(clock, deliveredAt));
+        return new SequenceInfo(deliveredConsumer, deliveredStream, toApiTime(clock, deliveredAt));
     }
 
     SequenceInfo floorInfo(WallClock clock) {
-        return new SequenceInfo(floorConsumer, floorStream, time(clock, ackedAt));
+        return new SequenceInfo(floorConsumer, floorStream, toApiTime(clock, ackedAt));
     }
 
-    private static Instant time(WallClock clock, long micros) {
+    private static Instant toApiTime(WallClock clock, long micros) {
         return micros < 0 ? ApiTime.ZERO : clock.instant(micros);
     }
 

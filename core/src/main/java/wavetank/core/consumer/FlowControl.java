@@ -14,7 +14,7 @@ final class FlowControl {
     private int outstandingBytes;
 
     /** Bytes that a response to the outstanding request acknowledges. */
-    private int requestedBytes;
+    private int bytesCoveredByRequest;
 
     private String pendingReply = "";
 
@@ -37,8 +37,8 @@ final class FlowControl {
         if (pendingReply.isEmpty()) {
             return isFull || outstandingBytes > window / 2;
         }
-        if (outstandingBytes - requestedBytes >= window) {
-            requestedBytes += size;
+        if (outstandingBytes - bytesCoveredByRequest >= window) {
+            bytesCoveredByRequest += size;
         }
         return false;
     }
@@ -46,7 +46,7 @@ final class FlowControl {
     /** Records a request with the given reply subject. */
     void onRequestSent(String reply) {
         pendingReply = reply;
-        requestedBytes = outstandingBytes;
+        bytesCoveredByRequest = outstandingBytes;
     }
 
     /** Handles a response. Returns false if it does not match the outstanding request. */
@@ -55,9 +55,9 @@ final class FlowControl {
             return false;
         }
         window = Math.min(2 * window, MAX_WINDOW);
-        outstandingBytes = Math.max(0, outstandingBytes - requestedBytes);
+        outstandingBytes = Math.max(0, outstandingBytes - bytesCoveredByRequest);
         pendingReply = "";
-        requestedBytes = 0;
+        bytesCoveredByRequest = 0;
         return true;
     }
 }

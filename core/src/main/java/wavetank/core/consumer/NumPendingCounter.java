@@ -80,7 +80,7 @@ final class NumPendingCounter {
      * Returns the count, capped at the number of stored messages and of remaining sequences, because new messages may
      * have been counted twice (NATS {@code checkNumPending}).
      */
-    long getChecked(long nextSeq) {
+    long getCapped(long nextSeq) {
         long last = store.lastSeq();
         if (nextSeq > last) {
             count = 0;

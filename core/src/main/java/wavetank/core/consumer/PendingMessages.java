@@ -175,9 +175,9 @@ final class PendingMessages {
         return numPending.get(nextStreamSeq);
     }
 
-    /** Returns the number of undelivered messages, capped as described in {@link NumPendingCounter#getChecked}. */
-    long checkedNumPending() {
-        return numPending.getChecked(nextStreamSeq);
+    /** Returns the number of undelivered messages, capped as described in {@link NumPendingCounter#getCapped}. */
+    long cappedNumPending() {
+        return numPending.getCapped(nextStreamSeq);
     }
 
     /** Recounts the undelivered messages. */
@@ -343,11 +343,11 @@ final class PendingMessages {
 
     /** Returns the latest ack deadline of any pending message, or 0. */
     long latestAckDeadline() {
-        long until = 0;
+        long latestDeadline = 0;
         for (Map.Entry<Long, PendingEntry> entry : pending.entrySet()) {
-            until = Math.max(until, entry.getValue().since + ackWait(entry.getKey()));
+            latestDeadline = Math.max(latestDeadline, entry.getValue().since + ackWait(entry.getKey()));
         }
-        return until;
+        return latestDeadline;
     }
 
     // ---- acknowledgments
@@ -453,14 +453,14 @@ final class PendingMessages {
             checkAt = NEVER;
             return;
         }
-        long next = now + ackWaitAfter(config.backoffNanos().size() - 1) + ACK_WAIT_SLACK;
+        long nextCheckAt = now + ackWaitAfter(config.backoffNanos().size() - 1) + ACK_WAIT_SLACK;
         LongList expired = new LongArrayList();
         for (Map.Entry<Long, PendingEntry> entry : pending.entrySet()) {
             long due = entry.getValue().since + ackWait(entry.getKey());
             if (due <= now || entry.getKey() < store.firstSeq()) {
                 expired.add((long) entry.getKey());
             } else {
-                next = Math.min(next, due);
+                nextCheckAt = Math.min(nextCheckAt, due);
             }
         }
         List<Long> overdue = new ArrayList<>();
@@ -470,12 +470,12 @@ final class PendingMessages {
                 acknowledge(seq, pendingEntry.consumerSeq);
             } else if (pendingEntry != null && !redeliveryQueue.contains(seq) && !dropIfMaxDeliveries(seq)) {
                 overdue.add(seq);
-                next = Math.min(next, now + ackWaitAfter(redeliveryCount(seq) + 1) + ACK_WAIT_SLACK);
+                nextCheckAt = Math.min(nextCheckAt, now + ackWaitAfter(redeliveryCount(seq) + 1) + ACK_WAIT_SLACK);
             }
         }
         redeliveryQueue.addAll(overdue);
         shiftTimestamps(overdue, now);
-        checkAt = pending.isEmpty() ? NEVER : next;
+        checkAt = pending.isEmpty() ? NEVER : nextCheckAt;
     }
 
     /**
@@ -578,8 +578,9 @@ final class PendingMessages {
         boolean coversFilter =
                 subjects.isEmpty() || filters.stream().anyMatch(filter -> Subjects.covers(subjects, filter));
         if (coversFilter) {
-            StoredMessage first = store.next(store.firstSeq(), subjects.isEmpty() ? List.of() : List.of(subjects));
-            purgeBelow(first == null ? store.lastSeq() + 1 : first.seq(), false);
+            StoredMessage firstRemaining =
+                    store.next(store.firstSeq(), subjects.isEmpty() ? List.of() : List.of(subjects));
+            purgeBelow(firstRemaining == null ? store.lastSeq() + 1 : firstRemaining.seq(), false);
         } else if (filters.isEmpty() || filters.stream().anyMatch(filter -> Subjects.covers(filter, subjects))) {
             purgeBelow(store.firstSeq(), true);
         } else {
@@ -588,14 +589,14 @@ final class PendingMessages {
         return true;
     }
 
-    /** Drops all state below sequence {@code first} (NATS {@code purge}). */
-    private void purgeBelow(long first, boolean includeInteriorDeletes) {
-        nextStreamSeq = Math.max(nextStreamSeq, first);
-        if (floorStream < first) {
-            floorStream = first - 1;
+    /** Drops all state below sequence {@code firstSeq} (NATS {@code purge}). */
+    private void purgeBelow(long firstSeq, boolean includeInteriorDeletes) {
+        nextStreamSeq = Math.max(nextStreamSeq, firstSeq);
+        if (floorStream < firstSeq) {
+            floorStream = firstSeq - 1;
             for (Map.Entry<Long, PendingEntry> entry : new TreeMap<>(pending).entrySet()) {
                 long seq = entry.getKey();
-                if (seq < first || (includeInteriorDeletes && store.get(seq) == null)) {
+                if (seq < firstSeq || (includeInteriorDeletes && store.get(seq) == null)) {
                     pending.remove(seq);
                     redelivered.remove(seq);
                     listener.onAcknowledged(entry.getValue().consumerSeq, seq);

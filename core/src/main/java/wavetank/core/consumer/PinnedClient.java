@@ -53,7 +53,7 @@ final class PinnedClient {
         StringBuilder chars = new StringBuilder();
         for (int part = 0; chars.length() < ID_LENGTH; part++) {
             long bits = env.random().bits(RandomStream.IDS, env.server(), env.now(), part);
-            chars.append(NameHash.random(bits, CHARS_PER_DRAW));
+            chars.append(NameHash.fromRandomBits(bits, CHARS_PER_DRAW));
         }
         id = chars.substring(0, ID_LENGTH);
         group = newGroup;

@@ -68,7 +68,7 @@ final class PullQueue {
     private final Callbacks callbacks;
     private final List<PullRequest> waiting = new ArrayList<>();
     private String policy = "";
-    private int limit;
+    private int maxWaiting;
 
     /** Virtual time (µs) of the last sweep. */
     private long sweptAt = -SECOND;
@@ -79,13 +79,13 @@ final class PullQueue {
     }
 
     /** Returns whether the consumer uses priority groups. */
-    static boolean hasGroups(ConsumerConfig config) {
+    static boolean usesPriorityGroups(ConsumerConfig config) {
         return !config.priorityPolicy().isEmpty() && !config.priorityPolicy().equals("none");
     }
 
     void update(ConsumerConfig config) {
         policy = config.priorityPolicy();
-        limit = config.maxWaiting();
+        maxWaiting = config.maxWaiting();
     }
 
     /**
@@ -105,7 +105,7 @@ final class PullQueue {
     }
 
     boolean isFull() {
-        return waiting.size() == limit;
+        return waiting.size() == maxWaiting;
     }
 
     /** Returns whether a second has passed since the last sweep (NATS {@code lwqic}). */
@@ -146,7 +146,7 @@ final class PullQueue {
      */
     @Nullable
     PullRequest next(int bytes, DeliveryContext context) {
-        boolean isUnpinned = policy.equals(PINNED) && context.pin().isEmpty();
+        boolean needsPin = policy.equals(PINNED) && context.pin().isEmpty();
         int skipped = 0;
         while (!waiting.isEmpty()) {
             PullRequest first = waiting.get(0);
@@ -166,7 +166,7 @@ final class PullQueue {
                         first,
                         statusMessages.statusWithPending(
                                 WRONG_PIN, "Nats-Wrong-Pin-Id", first.remaining, first.remainingBytes));
-            } else if (tryAccept(first, bytes, isUnpinned)) {
+            } else if (tryAccept(first, bytes, needsPin)) {
                 return assign(first, bytes);
             }
         }
@@ -177,12 +177,12 @@ final class PullQueue {
      * Returns whether the request can receive the message, and removes the request if not. If the group has no pinned
      * client yet, this request's client is pinned first, even if it has unsubscribed.
      */
-    private boolean tryAccept(PullRequest request, int bytes, boolean isUnpinned) {
-        if (isUnpinned) {
+    private boolean tryAccept(PullRequest request, int bytes, boolean needsPin) {
+        if (needsPin) {
             request.pin = callbacks.assignPin(request);
         }
         if (request.remainingBytes > 0 && bytes > request.remainingBytes) {
-            if (isUnpinned) {
+            if (needsPin) {
                 callbacks.clearPin();
             }
             terminate(
@@ -312,10 +312,10 @@ final class PullQueue {
 
     /** Returns the earliest expiry or heartbeat time in virtual µs, or {@code NEVER}. */
     long deadline() {
-        long next = NEVER;
+        long earliest = NEVER;
         for (PullRequest request : waiting) {
-            next = Math.min(next, Math.min(request.expiresAt, request.heartbeatAt));
+            earliest = Math.min(earliest, Math.min(request.expiresAt, request.heartbeatAt));
         }
-        return next;
+        return earliest;
     }
 }

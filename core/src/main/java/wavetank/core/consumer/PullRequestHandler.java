@@ -181,7 +181,7 @@ final class PullRequestHandler implements PullQueue.Callbacks {
     @Override
     public boolean hasInterest(PullRequest request) {
         Inbox reply = request.reply;
-        boolean hasInterest = reply.isSubject()
+        boolean hasInterest = reply.hasSubject()
                 ? env.outbox().hasInterest(node.account(), reply.subject())
                 : env.outbox().isConnected(reply);
         return hasInterest

@@ -59,7 +59,7 @@ final class PullRequestValidator {
         if (request.priority() < 0 || request.priority() > LOWEST_PRIORITY) {
             return badRequest("Priority must be between 0 and 9");
         }
-        if (!PullQueue.hasGroups(config) || !request.isSpecified()) {
+        if (!PullQueue.usesPriorityGroups(config) || !request.isSpecified()) {
             return null;
         }
         if (request.group().isEmpty()) {

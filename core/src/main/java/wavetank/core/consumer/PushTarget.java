@@ -96,7 +96,7 @@ final class PushTarget {
 
     private void sendFlowControlRequest(FlowControl control, long now) {
         long bits = env.random().bits(RandomStream.IDS, env.server(), now, flowSubject.hashCode());
-        String reply = flowSubject + NameHash.random(bits, FLOW_ID_LENGTH);
+        String reply = flowSubject + NameHash.fromRandomBits(bits, FLOW_ID_LENGTH);
         control.onRequestSent(reply);
         outbox.deliver(inbox(), statusMessages.flowControl(reply));
     }

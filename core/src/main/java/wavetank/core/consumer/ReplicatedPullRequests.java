@@ -22,7 +22,7 @@ final class ReplicatedPullRequests {
 
     /** Returns the map key. Requests that share a reply subject share a key, so their client is notified once. */
     private static Inbox key(Inbox reply) {
-        return reply.isSubject() ? new Inbox(0, reply.client(), 0, reply.subject()) : reply;
+        return reply.hasSubject() ? new Inbox(0, reply.client(), 0, reply.subject()) : reply;
     }
 
     /** Sends {@code 409 Leadership Change} to every recorded client. */

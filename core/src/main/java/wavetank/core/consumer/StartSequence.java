@@ -21,23 +21,23 @@ record StartSequence(long nextSeq, List<Long> lastPerSubject, long resumeAt) {
     /** Selects the start position. An empty filter list matches all subjects. */
     static StartSequence select(ConsumerConfig config, StreamStore store, List<String> filters, WallClock clock) {
         MessageSearch search = new MessageSearch(store, clock);
-        long first = Math.max(1, store.firstSeq());
+        long firstSeq = Math.max(1, store.firstSeq());
         if (config.deliverPolicy() == DeliverPolicy.LAST_PER_SUBJECT
                 && store.config().maxMsgsPerSubject() != 1) {
-            List<Long> last = MessageSearch.lastSeqPerSubject(store, filters, store.lastSeq());
-            long next = last.isEmpty() ? Math.max(first, store.lastSeq()) : last.get(0);
-            return new StartSequence(next, next < store.lastSeq() ? last : List.of(), store.lastSeq() + 1);
+            List<Long> lastSeqs = MessageSearch.lastSeqPerSubject(store, filters, store.lastSeq());
+            long next = lastSeqs.isEmpty() ? Math.max(firstSeq, store.lastSeq()) : lastSeqs.get(0);
+            return new StartSequence(next, next < store.lastSeq() ? lastSeqs : List.of(), store.lastSeq() + 1);
         }
         long next =
                 switch (config.deliverPolicy()) {
-                    case ALL, LAST_PER_SUBJECT -> first;
+                    case ALL, LAST_PER_SUBJECT -> firstSeq;
                     case NEW -> store.lastSeq() + 1;
                     case LAST -> filters.isEmpty() ? store.lastSeq() : search.lastSeq(filters);
                     case BY_START_SEQUENCE -> config.optStartSeq();
                     case BY_START_TIME -> search.firstSeqSince(startTime(config));
                 };
         boolean isPastEnd = next > store.lastSeq() + 1 && (config.direct() || config.optStartSeq() == 0);
-        return new StartSequence(isPastEnd ? store.lastSeq() + 1 : Math.max(first, next), new ArrayList<>(), 0);
+        return new StartSequence(isPastEnd ? store.lastSeq() + 1 : Math.max(firstSeq, next), new ArrayList<>(), 0);
     }
 
     /** Returns a copy that starts at sequence 1. */

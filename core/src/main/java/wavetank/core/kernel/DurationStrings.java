@@ -9,7 +9,7 @@ public final class DurationStrings {
     private static final long MICROSECOND = 1_000;
     private static final long MILLISECOND = 1_000_000;
     private static final long SECOND = 1_000_000_000;
-    private static final long MINUTE = 60;
+    private static final long SECONDS_PER_MINUTE = 60;
 
     /** The result of {@link #parse} for an invalid string. */
     public static final long INVALID = -1;
@@ -41,8 +41,8 @@ public final class DurationStrings {
         if (nanos < SECOND) {
             return decimal(nanos, 6) + "ms";
         }
-        long minutes = nanos / SECOND / MINUTE;
-        String seconds = decimal(nanos - minutes * MINUTE * SECOND, 9) + "s";
+        long minutes = nanos / SECOND / SECONDS_PER_MINUTE;
+        String seconds = decimal(nanos - minutes * SECONDS_PER_MINUTE * SECOND, 9) + "s";
         if (minutes == 0) {
             return seconds;
         }
@@ -59,20 +59,20 @@ public final class DurationStrings {
         BigDecimal nanos = BigDecimal.ZERO;
         int end = 0;
         while (part.find() && part.start() == end) {
-            nanos = nanos.add(new BigDecimal(part.group(1)).multiply(BigDecimal.valueOf(unit(part.group(2)))));
+            nanos = nanos.add(new BigDecimal(part.group(1)).multiply(BigDecimal.valueOf(nanosPerUnit(part.group(2)))));
             end = part.end();
         }
         return end == 0 || end < text.length() ? INVALID : nanos.min(MAX_NANOS).longValue();
     }
 
-    private static long unit(String name) {
+    private static long nanosPerUnit(String name) {
         return switch (name) {
             case "ns" -> 1;
             case "us", "µs" -> MICROSECOND;
             case "ms" -> MILLISECOND;
             case "s" -> SECOND;
-            case "m" -> MINUTE * SECOND;
-            default -> 60 * MINUTE * SECOND;
+            case "m" -> SECONDS_PER_MINUTE * SECOND;
+            default -> 60 * SECONDS_PER_MINUTE * SECOND;
         };
     }
 

@@ -34,7 +34,7 @@ public final class NameHash {
     }
 
     /** Returns a base-62 id of {@code length} characters, at most 10, derived from random bits. */
-    public static String random(long bits, int length) {
+    public static String fromRandomBits(long bits, int length) {
         assert length <= 10 : length;
         StringBuilder id = new StringBuilder(length);
         long remaining = bits >>> 1;

@@ -21,8 +21,8 @@ final class AccountLimitValidator {
         if (limits.maxBytesRequired() && config.maxBytes() <= 0) {
             return ApiErrors.STREAM_MAX_BYTES_REQUIRED;
         }
-        boolean file = config.storage() == Storage.FILE;
-        long maxStreamBytes = file ? limits.storageMaxStreamBytes() : limits.memoryMaxStreamBytes();
+        boolean isFileStorage = config.storage() == Storage.FILE;
+        long maxStreamBytes = isFileStorage ? limits.storageMaxStreamBytes() : limits.memoryMaxStreamBytes();
         return maxStreamBytes > 0 && config.maxBytes() > maxStreamBytes
                 ? ApiErrors.STREAM_MAX_STREAM_BYTES_EXCEEDED
                 : null;
@@ -36,41 +36,41 @@ final class AccountLimitValidator {
      */
     static @Nullable ApiError capacityError(
             StreamConfig config, AccountLimits limits, Supplier<Collection<StreamAssignment>> streams) {
-        long limit = limits.max(config.storage());
-        int others = 0;
+        long limit = limits.maxBytes(config.storage());
+        int otherStreams = 0;
         long reserved = 0;
         if (limits.maxStreams() > 0 || limit >= 0) {
             for (StreamAssignment stream : streams.get()) {
                 if (!stream.name().equals(config.name())) {
-                    others++;
-                    reserved += stream.config().storage() == config.storage() ? reserved(stream.config()) : 0;
+                    otherStreams++;
+                    reserved += stream.config().storage() == config.storage() ? reservedBytes(stream.config()) : 0;
                 }
             }
         }
-        if (limits.maxStreams() > 0 && others >= limits.maxStreams()) {
+        if (limits.maxStreams() > 0 && otherStreams >= limits.maxStreams()) {
             return ApiErrors.MAXIMUM_STREAMS_LIMIT;
         }
         if (limits.maxConsumers() > 0 && config.maxConsumers() > limits.maxConsumers()) {
             return ApiErrors.MAXIMUM_CONSUMERS_LIMIT;
         }
-        long required = Math.max(1, reserved(config));
-        return limit >= 0 && reserved + required > limit ? exceeded(config.storage()) : null;
+        long required = Math.max(1, reservedBytes(config));
+        return limit >= 0 && reserved + required > limit ? resourcesExceededError(config.storage()) : null;
     }
 
     /**
      * Returns an error if {@code max_bytes} grows by more than {@code available} bytes, otherwise null. NATS checks the
      * meta leader's free space, even if that server has no replica of the stream.
      */
-    static @Nullable ApiError growthError(StreamConfig old, StreamConfig config, long available) {
-        long growth = Math.max(0, config.maxBytes()) - Math.max(0, old.maxBytes());
-        return growth > 0 && growth > available ? exceeded(config.storage()) : null;
+    static @Nullable ApiError growthError(StreamConfig oldConfig, StreamConfig config, long available) {
+        long growth = Math.max(0, config.maxBytes()) - Math.max(0, oldConfig.maxBytes());
+        return growth > 0 && growth > available ? resourcesExceededError(config.storage()) : null;
     }
 
-    private static ApiError exceeded(Storage storage) {
+    private static ApiError resourcesExceededError(Storage storage) {
         return storage == Storage.FILE ? ApiErrors.STORAGE_RESOURCES_EXCEEDED : ApiErrors.MEMORY_RESOURCES_EXCEEDED;
     }
 
-    private static long reserved(StreamConfig config) {
+    private static long reservedBytes(StreamConfig config) {
         return Math.max(0, config.maxBytes()) * config.numReplicas();
     }
 }

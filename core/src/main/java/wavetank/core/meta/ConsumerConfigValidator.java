@@ -18,11 +18,11 @@ import wavetank.core.kernel.Micros;
 
 /** Validates consumer configurations and updates (NATS {@code checkConsumerCfg}, {@code checkNewConsumerConfig}). */
 final class ConsumerConfigValidator {
-    private static final long MILLISECOND = Micros.MILLISECOND * Micros.NANOS_PER_MICRO;
+    private static final long MILLISECOND_NANOS = Micros.MILLISECOND * Micros.NANOS_PER_MICRO;
     private static final int MAX_DESCRIPTION = 4_096;
     private static final int MAX_METADATA = 131_072;
     private static final String GROUP_NAME_PATTERN = "[a-zA-Z0-9/_=-]{1,16}";
-    private static final String BAD_CHARACTERS = " can not contain '.', '*', '>', '\\', '/'";
+    private static final String INVALID_CHARACTERS_SUFFIX = " can not contain '.', '*', '>', '\\', '/'";
 
     private ConsumerConfigValidator() {}
 
@@ -49,7 +49,7 @@ final class ConsumerConfigValidator {
                 return ApiErrors.CONSUMER_NAME_CONTAINS_PATH_SEPARATORS;
             }
             if (!StreamConfigValidator.isValidName(name)) {
-                return ApiErrors.streamInvalidConfig("consumer name" + BAD_CHARACTERS);
+                return ApiErrors.streamInvalidConfig("consumer name" + INVALID_CHARACTERS_SUFFIX);
             }
         }
         return null;
@@ -127,7 +127,7 @@ final class ConsumerConfigValidator {
             return ApiErrors.CONSUMER_MAX_PENDING_ACK_POLICY_REQUIRED;
         }
         long heartbeat = config.idleHeartbeatNanos();
-        if (heartbeat > 0 && heartbeat < 100 * MILLISECOND) {
+        if (heartbeat > 0 && heartbeat < 100 * MILLISECOND_NANOS) {
             return ApiErrors.CONSUMER_SMALL_HEARTBEAT;
         }
         return config.direct() && config.isDurable() ? ApiErrors.CONSUMER_DIRECT_REQUIRES_EPHEMERAL : null;
@@ -147,7 +147,7 @@ final class ConsumerConfigValidator {
             return ApiErrors.CONSUMER_FLOW_CONTROL_REQUIRES_PUSH;
         }
         long expires = config.maxRequestExpiresNanos();
-        if (expires != 0 && expires < MILLISECOND) {
+        if (expires != 0 && expires < MILLISECOND_NANOS) {
             return ApiErrors.CONSUMER_MAX_REQUEST_EXPIRES_TOO_SMALL;
         }
         return config.direct() ? ApiErrors.CONSUMER_DIRECT_REQUIRES_PUSH : null;
@@ -217,12 +217,13 @@ final class ConsumerConfigValidator {
         return unexpectedStart(policy, hasSeq, hasTime, "sequence");
     }
 
-    private static @Nullable ApiError unexpectedStart(String policy, boolean hasSeq, boolean hasTime, String sequence) {
+    private static @Nullable ApiError unexpectedStart(
+            String policy, boolean hasSeq, boolean hasTime, String sequenceLabel) {
         if (!hasSeq && !hasTime) {
             return null;
         }
         return ApiErrors.consumerInvalidPolicy("consumer delivery policy is deliver " + policy + ", but optional start "
-                + (hasSeq ? sequence : "time") + " is also set");
+                + (hasSeq ? sequenceLabel : "time") + " is also set");
     }
 
     private static ApiError notSet(String policy, String option) {
@@ -241,11 +242,11 @@ final class ConsumerConfigValidator {
         if (config.isDurable() && !config.name().equals(config.durableName())) {
             return ApiErrors.CONSUMER_DURABLE_AND_NAME_MISMATCH;
         }
-        int size = 0;
+        int metadataSize = 0;
         for (Map.Entry<String, String> entry : config.metadata().entrySet()) {
-            size += entry.getKey().length() + entry.getValue().length();
+            metadataSize += entry.getKey().length() + entry.getValue().length();
         }
-        return size > MAX_METADATA ? ApiErrors.consumerMetadataTooLong(MAX_METADATA / 1_024 + "KB") : null;
+        return metadataSize > MAX_METADATA ? ApiErrors.consumerMetadataTooLong(MAX_METADATA / 1_024 + "KB") : null;
     }
 
     private static @Nullable ApiError priorityError(ConsumerConfig config) {
@@ -303,9 +304,12 @@ final class ConsumerConfigValidator {
     static boolean overlapsSibling(ConsumerConfig config, String name, Iterable<ConsumerAssignment> others) {
         List<String> filters = config.filters();
         for (ConsumerAssignment other : others) {
-            boolean relevant = !other.name().equals(name) && !other.config().direct() && other.creationError() == null;
+            boolean canConflict =
+                    !other.name().equals(name) && !other.config().direct() && other.creationError() == null;
             List<String> otherFilters = other.config().filters();
-            if (relevant && !filters.isEmpty() && (otherFilters.isEmpty() || Subjects.overlap(filters, otherFilters))) {
+            if (canConflict
+                    && !filters.isEmpty()
+                    && (otherFilters.isEmpty() || Subjects.overlap(filters, otherFilters))) {
                 return true;
             }
         }

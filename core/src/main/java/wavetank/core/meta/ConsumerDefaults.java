@@ -12,10 +12,10 @@ import wavetank.core.kernel.Micros;
 
 /** Applies defaults to a consumer configuration (NATS {@code setConsumerConfigDefaults}). */
 final class ConsumerDefaults {
-    private static final long SECOND = Micros.SECOND * Micros.NANOS_PER_MICRO;
-    private static final long ACK_WAIT = 30 * SECOND;
-    private static final long INACTIVE_THRESHOLD = 5 * SECOND;
-    private static final long PINNED_TTL = 120 * SECOND;
+    private static final long SECOND_NANOS = Micros.SECOND * Micros.NANOS_PER_MICRO;
+    private static final long ACK_WAIT = 30 * SECOND_NANOS;
+    private static final long INACTIVE_THRESHOLD = 5 * SECOND_NANOS;
+    private static final long PINNED_TTL = 120 * SECOND_NANOS;
     private static final int MAX_ACK_PENDING = 1_000;
     private static final int MAX_WAITING = 512;
 
@@ -50,7 +50,7 @@ final class ConsumerDefaults {
         applyAckDefaults(builder, stream, limits);
         if (builder.ackPolicy() == AckPolicy.FLOW_CONTROL && !pedantic) {
             builder.flowControl(true);
-            builder.idleHeartbeatNanos(SECOND);
+            builder.idleHeartbeatNanos(SECOND_NANOS);
         }
         if (builder.inactiveThresholdNanos() == 0) {
             builder.inactiveThresholdNanos(stream.consumerLimits().inactiveThresholdNanos());
@@ -86,8 +86,8 @@ final class ConsumerDefaults {
             builder.maxAckPending(stream.consumerLimits().maxAckPending());
         }
         if (builder.maxAckPending() == 0 && builder.ackPolicy() != AckPolicy.NONE) {
-            boolean isLower = limits.maxAckPending() > 0 && limits.maxAckPending() < MAX_ACK_PENDING;
-            builder.maxAckPending(isLower ? limits.maxAckPending() : MAX_ACK_PENDING);
+            boolean accountLimitIsLower = limits.maxAckPending() > 0 && limits.maxAckPending() < MAX_ACK_PENDING;
+            builder.maxAckPending(accountLimitIsLower ? limits.maxAckPending() : MAX_ACK_PENDING);
         }
     }
 
@@ -96,7 +96,7 @@ final class ConsumerDefaults {
         if (config.ackPolicy() == AckPolicy.FLOW_CONTROL) {
             return 4;
         }
-        boolean pauses = config.pauseUntil() != null && !ApiTime.isZero(config.pauseUntil());
-        return pauses || !config.priorityGroups().isEmpty() ? 1 : 0;
+        boolean hasPauseDeadline = config.pauseUntil() != null && !ApiTime.isZero(config.pauseUntil());
+        return hasPauseDeadline || !config.priorityGroups().isEmpty() ? 1 : 0;
     }
 }

@@ -41,12 +41,13 @@ public final class ConsumerPlanner {
         if (configured != 0 && configured <= stream.numReplicas()) {
             return configured;
         }
-        boolean single = !consumer.isDurable() && stream.retention() == Retention.LIMITS && configured == 0;
-        return single ? 1 : stream.numReplicas();
+        boolean defaultsToOneReplica =
+                !consumer.isDurable() && stream.retention() == Retention.LIMITS && configured == 0;
+        return defaultsToOneReplica ? 1 : stream.numReplicas();
     }
 
     /** Returns whether the request changes the replica count, so that planning needs to know the consumer's leader. */
-    public boolean needsLeader(String account, ApiRequest.ConsumerCreate request) {
+    public boolean changesReplicaCount(String account, ApiRequest.ConsumerCreate request) {
         StreamAssignment stream = clusterView.inflight().stream(account, request.stream());
         String name = request.config().effectiveName();
         ConsumerAssignment existing = clusterView.inflight().consumer(account, request.stream(), name);
@@ -114,15 +115,15 @@ public final class ConsumerPlanner {
         if (group instanceof ApiResult.Failed<GroupAssignment> failed) {
             return ApiResult.failed(failed.error());
         }
-        ApiError workQueue = isWorkQueue ? ConsumerConfigValidator.workQueueError(config, siblings) : null;
-        if (workQueue != null) {
-            return ApiResult.failed(workQueue);
+        ApiError workQueueError = isWorkQueue ? ConsumerConfigValidator.workQueueError(config, siblings) : null;
+        if (workQueueError != null) {
+            return ApiResult.failed(workQueueError);
         }
-        String assigned = name.isEmpty() ? clusterView.randomId() : name;
+        String assignedName = name.isEmpty() ? clusterView.randomId() : name;
         ConsumerAssignment assignment = new ConsumerAssignment(
                 client,
                 clusterView.wallTime(),
-                assigned,
+                assignedName,
                 request.stream(),
                 config,
                 ((ApiResult.Ok<GroupAssignment>) group).value(),
@@ -164,22 +165,22 @@ public final class ConsumerPlanner {
     /** Returns the lower of the stream's and the account's consumer limits; 0 or less means no limit. */
     private static int maxConsumers(StreamConfig stream, AccountLimits limits) {
         int configured = stream.maxConsumers();
-        boolean lowered = limits.maxConsumers() > 0 && limits.maxConsumers() < configured;
-        return configured <= 0 || lowered ? limits.maxConsumers() : configured;
+        boolean accountLimitIsLower = limits.maxConsumers() > 0 && limits.maxConsumers() < configured;
+        return configured <= 0 || accountLimitIsLower ? limits.maxConsumers() : configured;
     }
 
     private ApiResult<List<MetaEntry>> update(
             ConsumerAssignment next, ConsumerConfig old, StreamAssignment stream, int leader) {
-        int before = replicas(old, stream.config());
-        int after = replicas(next.config(), stream.config());
-        if (after > before && stream.group().peers().size() < after) {
+        int oldReplicas = replicas(old, stream.config());
+        int newReplicas = replicas(next.config(), stream.config());
+        if (newReplicas > oldReplicas && stream.group().peers().size() < newReplicas) {
             return ApiResult.failed(ApiErrors.CONSUMER_REPLICAS_EXCEED_STREAM);
         }
         GroupAssignment group = next.group();
-        if (after > before) {
-            group = scaledUp(group, stream.group().peers(), after, leader);
-        } else if (after < before) {
-            group = scaledDown(group, after, leader);
+        if (newReplicas > oldReplicas) {
+            group = scaledUp(group, stream.group().peers(), newReplicas, leader);
+        } else if (newReplicas < oldReplicas) {
+            group = scaledDown(group, newReplicas, leader);
         }
         return singleEntry(new MetaEntry.AssignConsumer(next.withGroup(group)));
     }
@@ -227,12 +228,12 @@ public final class ConsumerPlanner {
         if (clusterView.applied().stream(client.account(), stream) == null) {
             return ApiResult.failed(ApiErrors.STREAM_NOT_FOUND);
         }
-        ConsumerAssignment found = clusterView.applied().consumer(client.account(), stream, consumer);
-        if (found == null) {
+        ConsumerAssignment assignment = clusterView.applied().consumer(client.account(), stream, consumer);
+        if (assignment == null) {
             return ApiResult.failed(ApiErrors.CONSUMER_NOT_FOUND);
         }
         return singleEntry(new MetaEntry.RemoveConsumer(
-                client, stream, consumer, found.group().name(), reply));
+                client, stream, consumer, assignment.group().name(), reply));
     }
 
     private static ApiResult<List<MetaEntry>> singleEntry(MetaEntry entry) {

@@ -36,7 +36,7 @@ final class GroupFactory {
      */
     ApiResult<GroupAssignment> forStream(StreamConfig config, ClientInfo client) {
         PlacementError error = new PlacementError();
-        for (String cluster : clusters(config, client)) {
+        for (String cluster : candidateClusters(config, client)) {
             PlacementResult result = select(config, cluster, config.numReplicas(), List.of(), 0, List.of());
             if (result instanceof PlacementResult.Placed placed) {
                 List<Integer> peers = includePreferredLeader(config, cluster, placed.peers());
@@ -62,11 +62,11 @@ final class GroupFactory {
         if (PeerSelector.select(singlePeer, preferredOnly) instanceof PlacementResult.Rejected) {
             return peers;
         }
-        PlacementResult all = select(config, cluster, peers.size(), List.of(preferred), 0, List.of());
-        return all instanceof PlacementResult.Placed placed ? placed.peers() : peers;
+        PlacementResult reselected = select(config, cluster, peers.size(), List.of(preferred), 0, List.of());
+        return reselected instanceof PlacementResult.Placed placed ? placed.peers() : peers;
     }
 
-    private static List<String> clusters(StreamConfig config, ClientInfo client) {
+    private static List<String> candidateClusters(StreamConfig config, ClientInfo client) {
         Placement placement = config.placement();
         if (placement != null && !placement.cluster().isEmpty()) {
             return List.of(placement.cluster());
@@ -132,8 +132,8 @@ final class GroupFactory {
      * Creates a consumer's group from its stream's peers. Fails if too few of them are online (NATS
      * {@code createGroupForConsumer}).
      */
-    ApiResult<GroupAssignment> forConsumer(GroupAssignment stream, int replicas, Storage storage) {
-        List<Integer> peers = stream.peers();
+    ApiResult<GroupAssignment> forConsumer(GroupAssignment streamGroup, int replicas, Storage storage) {
+        List<Integer> peers = streamGroup.peers();
         List<Integer> online = new ArrayList<>(online(peers));
         if (peers.isEmpty() || replicas > peers.size() || online.size() < replicas / 2 + 1) {
             return ApiResult.failed(ApiErrors.INSUFFICIENT_RESOURCES);
@@ -152,7 +152,7 @@ final class GroupFactory {
             return ApiResult.failed(ApiErrors.INSUFFICIENT_RESOURCES);
         }
         GroupAssignment group =
-                new GroupAssignment(newName("C", chosen.size(), storage), chosen, storage, stream.cluster());
+                new GroupAssignment(newName("C", chosen.size(), storage), chosen, storage, streamGroup.cluster());
         return new ApiResult.Ok<>(withPreferred(group));
     }
 

@@ -16,7 +16,7 @@ import wavetank.core.api.subject.Subjects;
 public final class InflightTracker {
     /** The number of in-flight proposals for one asset, and the newest assignment, which is null for a deletion. */
     private static final class PendingOps<A> {
-        int ops;
+        int proposalCount;
 
         @Nullable
         A newest;
@@ -142,13 +142,13 @@ public final class InflightTracker {
 
     private static <A> void track(Map<String, PendingOps<A>> map, String key, @Nullable A newest) {
         PendingOps<A> inflight = map.computeIfAbsent(key, k -> new PendingOps<>());
-        inflight.ops++;
+        inflight.proposalCount++;
         inflight.newest = newest;
     }
 
     private static <A> void untrack(Map<String, PendingOps<A>> map, String key) {
         PendingOps<A> inflight = map.get(key);
-        if (inflight != null && --inflight.ops == 0) {
+        if (inflight != null && --inflight.proposalCount == 0) {
             map.remove(key);
         }
     }

@@ -116,13 +116,13 @@ public sealed interface MetaEntry extends Operation {
     }
 
     private static int streamSize(StreamAssignment assignment) {
-        int subjects = 0;
+        int subjectBytes = 0;
         for (String subject : assignment.config().subjects()) {
-            subjects += subject.length() + 3;
+            subjectBytes += subject.length() + 3;
         }
         return STREAM_BYTES
                 + assignment.name().length()
-                + subjects
+                + subjectBytes
                 + 11 * assignment.group().peers().size();
     }
 }

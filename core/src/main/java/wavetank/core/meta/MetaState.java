@@ -130,7 +130,7 @@ public final class MetaState {
         } else {
             streams.reassign(entry, assignment);
         }
-        count(entry, assignment.group().peerSet(), assignment.group().isReplicated());
+        setCountedPeers(entry, assignment.group().peerSet(), assignment.group().isReplicated());
     }
 
     /** Returns the number of streams assigned to a peer, over all accounts. */
@@ -143,16 +143,16 @@ public final class MetaState {
         return replicatedOn[peer];
     }
 
-    private void count(StreamEntry entry, long peers, boolean replicated) {
+    private void setCountedPeers(StreamEntry entry, long peers, boolean replicated) {
         if (entry.peers != peers || entry.replicated != replicated) {
-            count(entry, -1);
+            adjustPeerCounts(entry, -1);
             entry.peers = peers;
             entry.replicated = replicated;
-            count(entry, 1);
+            adjustPeerCounts(entry, 1);
         }
     }
 
-    private void count(StreamEntry entry, int delta) {
+    private void adjustPeerCounts(StreamEntry entry, int delta) {
         for (long remaining = entry.peers; remaining != 0; remaining &= remaining - 1) {
             int peer = Long.numberOfTrailingZeros(remaining);
             streamsOn[peer] += delta;
@@ -169,8 +169,8 @@ public final class MetaState {
         }
         streamCount--;
         snapshotBytes -= size(entry.assignment);
-        entry.consumers.values().forEach(this::uncount);
-        count(entry, 0, false);
+        entry.consumers.values().forEach(this::subtractFromTotals);
+        setCountedPeers(entry, 0, false);
         streams.unindex(entry);
         return entry.assignment;
     }
@@ -191,7 +191,7 @@ public final class MetaState {
         return true;
     }
 
-    private void uncount(ConsumerAssignment removed) {
+    private void subtractFromTotals(ConsumerAssignment removed) {
         consumerCount--;
         snapshotBytes -= size(removed);
     }
@@ -210,7 +210,7 @@ public final class MetaState {
         ConsumerAssignment removed =
                 entry == null || entry.consumers.isEmpty() ? null : entry.consumers.remove(consumer);
         if (removed != null) {
-            uncount(removed);
+            subtractFromTotals(removed);
         }
         return removed;
     }
@@ -253,7 +253,7 @@ public final class MetaState {
         }
         boolean[] found = {false};
         for (String pattern : patterns) {
-            streams.bySubject().overlap(pattern, entry -> found[0] |= test.test(entry.assignment));
+            streams.bySubject().forEachOverlapping(pattern, entry -> found[0] |= test.test(entry.assignment));
         }
         return found[0];
     }

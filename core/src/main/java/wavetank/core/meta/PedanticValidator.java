@@ -21,7 +21,7 @@ final class PedanticValidator {
             first = first == null ? error : first;
         }
 
-        void atLeast(long minimum, long value, String name) {
+        void requireAtLeast(long minimum, long value, String name) {
             if (value < minimum) {
                 String requirement = minimum == 0 ? " must not be negative" : " must be set to " + minimum;
                 accept(ApiErrors.pedantic(name + requirement));
@@ -33,25 +33,27 @@ final class PedanticValidator {
 
     static @Nullable ApiError limitsError(StreamConfig config) {
         FirstError errors = new FirstError();
-        errors.atLeast(-1, config.maxMsgs(), "max_msgs");
-        errors.atLeast(-1, config.maxMsgsPerSubject(), "max_msgs_per_subject");
-        errors.atLeast(-1, config.maxBytes(), "max_bytes");
-        errors.atLeast(-1, config.maxMsgSize(), "max_msg_size");
-        errors.atLeast(-1, config.maxConsumers(), "max_consumers");
+        errors.requireAtLeast(-1, config.maxMsgs(), "max_msgs");
+        errors.requireAtLeast(-1, config.maxMsgsPerSubject(), "max_msgs_per_subject");
+        errors.requireAtLeast(-1, config.maxBytes(), "max_bytes");
+        errors.requireAtLeast(-1, config.maxMsgSize(), "max_msg_size");
+        errors.requireAtLeast(-1, config.maxConsumers(), "max_consumers");
         return errors.first;
     }
 
-    static @Nullable ApiError windowError(StreamConfig config) {
+    static @Nullable ApiError duplicateWindowError(StreamConfig config) {
         boolean isUnset = config.duplicateWindowNanos() == 0
                 && config.mirror() == null
                 && config.sources().isEmpty();
-        return isUnset && config.maxAgeNanos() > 0 && config.maxAgeNanos() < StreamConfigValidator.DEFAULT_WINDOW_NANOS
+        return isUnset
+                        && config.maxAgeNanos() > 0
+                        && config.maxAgeNanos() < StreamConfigValidator.DEFAULT_DUPLICATE_WINDOW_NANOS
                 ? ApiErrors.pedantic("duplicate window cannot be bigger than max age")
                 : null;
     }
 
     /** Checks a stream that has subject delete markers. */
-    static @Nullable ApiError markerError(StreamConfig config) {
+    static @Nullable ApiError deleteMarkerError(StreamConfig config) {
         if (!config.allowMsgTtl()) {
             return ApiErrors.streamInvalidConfig("subject delete marker cannot be set if message TTLs are disabled");
         }
@@ -89,15 +91,15 @@ final class PedanticValidator {
 
     static @Nullable ApiError consumerError(ConsumerConfig config, StreamConfig stream) {
         FirstError errors = new FirstError();
-        errors.atLeast(-1, config.maxDeliver(), "max_deliver");
-        errors.atLeast(0, config.maxWaiting(), "max_waiting");
-        errors.atLeast(-1, config.maxAckPending(), "max_ack_pending");
-        errors.atLeast(0, config.maxRequestBatch(), "max_batch");
-        errors.atLeast(0, config.maxRequestExpiresNanos(), "max_expires");
-        errors.atLeast(0, config.maxRequestMaxBytes(), "max_bytes");
-        errors.atLeast(0, config.idleHeartbeatNanos(), "idle_heartbeat");
-        errors.atLeast(0, config.inactiveThresholdNanos(), "inactive_threshold");
-        errors.atLeast(0, config.priorityTimeoutNanos(), "priority_timeout");
+        errors.requireAtLeast(-1, config.maxDeliver(), "max_deliver");
+        errors.requireAtLeast(0, config.maxWaiting(), "max_waiting");
+        errors.requireAtLeast(-1, config.maxAckPending(), "max_ack_pending");
+        errors.requireAtLeast(0, config.maxRequestBatch(), "max_batch");
+        errors.requireAtLeast(0, config.maxRequestExpiresNanos(), "max_expires");
+        errors.requireAtLeast(0, config.maxRequestMaxBytes(), "max_bytes");
+        errors.requireAtLeast(0, config.idleHeartbeatNanos(), "idle_heartbeat");
+        errors.requireAtLeast(0, config.inactiveThresholdNanos(), "inactive_threshold");
+        errors.requireAtLeast(0, config.priorityTimeoutNanos(), "priority_timeout");
         if (!config.backoffNanos().isEmpty() && config.backoffNanos().get(0) != config.ackWaitNanos()) {
             errors.accept(ApiErrors.pedantic("first backoff value has to equal batch AckWait"));
         }

@@ -42,13 +42,13 @@ final class ReplicaHandoff {
      */
     static GroupAssignment transition(GroupAssignment before, GroupAssignment next) {
         if (!before.isReplicated()) {
-            int owner = before.peers().get(0);
+            int soleReplica = before.peers().get(0);
             if (next.peers().equals(before.peers())) {
                 return next.withHandoff(List.of(), RaftView.NO_PEER);
             }
             String name = next.name().equals(before.name()) ? nextGroupName(before.name()) : next.name();
-            List<Integer> leaving = next.isMember(owner) ? List.of() : List.of(owner);
-            return next.withName(name).withScaleUp(true).withHandoff(leaving, owner);
+            List<Integer> leaving = next.isMember(soleReplica) ? List.of() : List.of(soleReplica);
+            return next.withName(name).withScaleUp(true).withHandoff(leaving, soleReplica);
         }
         List<Integer> leaving = new ArrayList<>(before.peers());
         leaving.addAll(before.leaving());

@@ -32,7 +32,11 @@ final class SourceConfigValidator {
 
     /** The error names and codes, which differ between mirrors and sources. */
     private record ErrorCodes(
-            String name, int sourceError, int transformError, ApiError withFilter, ApiError overlap) {}
+            String name,
+            int invalidSourceCode,
+            int invalidTransformCode,
+            ApiError transformsWithFilterError,
+            ApiError overlapError) {}
 
     private static final ErrorCodes MIRROR = new ErrorCodes(
             "mirror",
@@ -94,8 +98,8 @@ final class SourceConfigValidator {
         if (!hasValidConsumer(mirror)) {
             return ApiErrors.MIRROR_CONSUMER_INVALID;
         }
-        if (hasBothFilters(mirror)) {
-            return MIRROR.withFilter;
+        if (hasFilterAndTransforms(mirror)) {
+            return MIRROR.transformsWithFilterError;
         }
         if (config.subjectDeleteMarkerTtlNanos() > 0) {
             return ApiErrors.streamInvalidConfig("subject delete markers forbidden on mirrors");
@@ -111,7 +115,7 @@ final class SourceConfigValidator {
         if (!hasValidName(mirror)) {
             return ApiErrors.MIRROR_INVALID_STREAM_NAME;
         }
-        if (isTooSmallFor(config, mirror, streams)) {
+        if (hasLowerMaxMsgSizeThan(config, mirror, streams)) {
             return ApiErrors.MIRROR_MAX_MESSAGE_SIZE_TOO_BIG;
         }
         StreamConfig upstream = streams.find(mirror.name());
@@ -131,8 +135,8 @@ final class SourceConfigValidator {
             if (!seen.add(identityOf(source))) {
                 return ApiErrors.SOURCE_DUPLICATE_DETECTED;
             }
-            if (hasBothFilters(source)) {
-                return SOURCE.withFilter;
+            if (hasFilterAndTransforms(source)) {
+                return SOURCE.transformsWithFilterError;
             }
             ApiError error = sourceTransformsError(source.subjectTransforms());
             if (error != null) {
@@ -145,7 +149,7 @@ final class SourceConfigValidator {
             if (consumer != null && !consumers.add(List.of(source.name(), apiPrefix(source), consumer.name()))) {
                 return ApiErrors.SOURCE_CONSUMER_DUPLICATE;
             }
-            if (isTooSmallFor(config, source, streams)) {
+            if (hasLowerMaxMsgSizeThan(config, source, streams)) {
                 return ApiErrors.SOURCE_MAX_MESSAGE_SIZE_TOO_BIG;
             }
         }
@@ -156,7 +160,7 @@ final class SourceConfigValidator {
         return !source.name().isEmpty() && StreamConfigValidator.isValidName(source.name());
     }
 
-    private static boolean hasBothFilters(StreamSource upstream) {
+    private static boolean hasFilterAndTransforms(StreamSource upstream) {
         return !upstream.filterSubject().isEmpty()
                 && !upstream.subjectTransforms().isEmpty();
     }
@@ -228,8 +232,8 @@ final class SourceConfigValidator {
             if (error != null) {
                 return error;
             }
-            if (matchesAnother(transforms, other -> Subjects.overlap(other.src(), transform.src()))) {
-                return MIRROR.overlap;
+            if (hasMultipleMatches(transforms, other -> Subjects.overlap(other.src(), transform.src()))) {
+                return MIRROR.overlapError;
             }
         }
         return null;
@@ -244,8 +248,8 @@ final class SourceConfigValidator {
             }
         }
         for (SubjectTransform transform : transforms) {
-            if (matchesAnother(transforms, other -> Subjects.covers(transform.src(), other.src()))) {
-                return SOURCE.overlap;
+            if (hasMultipleMatches(transforms, other -> Subjects.covers(transform.src(), other.src()))) {
+                return SOURCE.overlapError;
             }
         }
         return null;
@@ -255,7 +259,7 @@ final class SourceConfigValidator {
      * Returns whether more than one transform satisfies the predicate. The transform being compared always matches
      * itself.
      */
-    private static boolean matchesAnother(List<SubjectTransform> transforms, Predicate<SubjectTransform> relation) {
+    private static boolean hasMultipleMatches(List<SubjectTransform> transforms, Predicate<SubjectTransform> relation) {
         return transforms.stream().filter(relation).count() > 1;
     }
 
@@ -310,19 +314,20 @@ final class SourceConfigValidator {
     }
 
     private static @Nullable ApiError transformError(SubjectTransform transform, ErrorCodes codes) {
-        return transformError(transform, codes.name, codes.sourceError, codes.transformError);
+        return transformError(transform, codes.name, codes.invalidSourceCode, codes.invalidTransformCode);
     }
 
     private static @Nullable ApiError transformError(
-            @Nullable SubjectTransform transform, String label, int sourceError, int transformError) {
+            @Nullable SubjectTransform transform, String label, int invalidSourceCode, int invalidTransformCode) {
         if (transform == null) {
             return null;
         }
         if (!transform.src().isEmpty() && !Subjects.isValid(transform.src())) {
-            return new ApiError(400, sourceError, label + " transform source: invalid subject " + transform.src());
+            return new ApiError(
+                    400, invalidSourceCode, label + " transform source: invalid subject " + transform.src());
         }
         String error = new SubjectMapping(transform).error();
-        return error.isEmpty() ? null : new ApiError(400, transformError, label + " transform: " + error);
+        return error.isEmpty() ? null : new ApiError(400, invalidTransformCode, label + " transform: " + error);
     }
 
     static @Nullable ApiError republishError(StreamConfig config) {
@@ -340,7 +345,7 @@ final class SourceConfigValidator {
                         + republish.src() + "' to '" + republish.dest() + "' not valid");
     }
 
-    private static boolean isTooSmallFor(StreamConfig config, StreamSource upstream, StreamLookup streams) {
+    private static boolean hasLowerMaxMsgSizeThan(StreamConfig config, StreamSource upstream, StreamLookup streams) {
         StreamConfig other = upstream.external() == null ? streams.find(upstream.name()) : null;
         return other != null && config.maxMsgSize() > 0 && other.maxMsgSize() > config.maxMsgSize();
     }
@@ -351,9 +356,9 @@ final class SourceConfigValidator {
      */
     private static boolean hasCycle(StreamConfig config, StreamLookup streams) {
         Set<String> visited = new HashSet<>();
-        Deque<StreamConfig> next = new ArrayDeque<>(List.of(config));
-        while (!next.isEmpty()) {
-            StreamConfig stream = next.remove();
+        Deque<StreamConfig> toVisit = new ArrayDeque<>(List.of(config));
+        while (!toVisit.isEmpty()) {
+            StreamConfig stream = toVisit.remove();
             visited.add(stream.name());
             StreamSource mirror = stream.mirror();
             for (StreamSource upstream : upstreams(stream)) {
@@ -363,7 +368,7 @@ final class SourceConfigValidator {
                 }
                 StreamConfig other = revisits || upstream.external() != null ? null : streams.find(upstream.name());
                 if (other != null) {
-                    next.add(other);
+                    toVisit.add(other);
                 }
             }
         }

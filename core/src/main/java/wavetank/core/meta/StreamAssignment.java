@@ -11,7 +11,7 @@ import wavetank.core.api.stream.StreamConfig;
  * @param client the client that requested it
  * @param syncSubject subject for catch-up requests, {@code $JSC.SYNC.<id>}
  * @param reply inbox for the response
- * @param isRestored whether the stream's first leader must restore it from a backup; false in all later assignments
+ * @param awaitsRestore whether the stream's first leader must restore it from a backup; false in all later assignments
  */
 public record StreamAssignment(
         ClientInfo client,
@@ -20,7 +20,7 @@ public record StreamAssignment(
         GroupAssignment group,
         String syncSubject,
         Inbox reply,
-        boolean isRestored) {
+        boolean awaitsRestore) {
     public StreamAssignment(
             ClientInfo client,
             Instant created,

@@ -33,7 +33,7 @@ final class StreamConfigValidator {
     private static final int MAX_DESCRIPTION = 4_096;
     private static final int MAX_METADATA = 131_072;
     private static final long MIN_AGE_NANOS = 100 * Micros.MILLISECOND * Micros.NANOS_PER_MICRO;
-    static final long DEFAULT_WINDOW_NANOS = 2 * Micros.MINUTE * Micros.NANOS_PER_MICRO;
+    static final long DEFAULT_DUPLICATE_WINDOW_NANOS = 2 * Micros.MINUTE * Micros.NANOS_PER_MICRO;
 
     private StreamConfigValidator() {}
 
@@ -45,7 +45,7 @@ final class StreamConfigValidator {
      */
     static ApiResult<StreamConfig> validate(
             StreamConfig config, boolean pedantic, SourceConfigValidator.StreamLookup streams, AccountLimits limits) {
-        StreamConfig completed = withDefaults(config);
+        StreamConfig configWithDefaults = withDefaults(config);
         ApiError error = ApiResult.firstError(
                 () -> nameError(config),
                 () -> replicasError(config),
@@ -53,13 +53,13 @@ final class StreamConfigValidator {
                 () -> durationError(config, pedantic),
                 () -> flagsError(config, pedantic),
                 () -> SourceConfigValidator.upstreamsError(config, pedantic, streams),
-                () -> subjectsError(completed),
-                () -> AccountLimitValidator.sizeError(completed, limits),
+                () -> subjectsError(configWithDefaults),
+                () -> AccountLimitValidator.sizeError(configWithDefaults, limits),
                 () -> SourceConfigValidator.transformError(config),
                 () -> pedantic ? PedanticValidator.republishError(config) : null,
-                () -> SourceConfigValidator.republishError(completed),
-                () -> placementError(completed.placement()));
-        return error == null ? new ApiResult.Ok<>(completed) : ApiResult.failed(error);
+                () -> SourceConfigValidator.republishError(configWithDefaults),
+                () -> placementError(configWithDefaults.placement()));
+        return error == null ? new ApiResult.Ok<>(configWithDefaults) : ApiResult.failed(error);
     }
 
     private static @Nullable ApiError placementError(@Nullable Placement placement) {
@@ -81,11 +81,11 @@ final class StreamConfigValidator {
             return ApiErrors.streamInvalidConfig(
                     "stream description is too long, maximum allowed is " + MAX_DESCRIPTION);
         }
-        int metadata = 0;
+        int metadataSize = 0;
         for (var entry : config.metadata().entrySet()) {
-            metadata += entry.getKey().length() + entry.getValue().length();
+            metadataSize += entry.getKey().length() + entry.getValue().length();
         }
-        return metadata > MAX_METADATA
+        return metadataSize > MAX_METADATA
                 ? ApiErrors.streamInvalidConfig("stream metadata exceeds maximum size of " + MAX_METADATA + " bytes")
                 : null;
     }
@@ -114,11 +114,11 @@ final class StreamConfigValidator {
         if (config.maxAgeNanos() != 0 && config.maxAgeNanos() < MIN_AGE_NANOS) {
             return ApiErrors.streamInvalidConfig("max age needs to be >= 100ms");
         }
-        ApiError pedanticError = pedantic ? PedanticValidator.windowError(config) : null;
-        return pedanticError == null ? windowError(config) : pedanticError;
+        ApiError pedanticError = pedantic ? PedanticValidator.duplicateWindowError(config) : null;
+        return pedanticError == null ? duplicateWindowError(config) : pedanticError;
     }
 
-    private static @Nullable ApiError windowError(StreamConfig config) {
+    private static @Nullable ApiError duplicateWindowError(StreamConfig config) {
         long window = config.duplicateWindowNanos();
         if (window < 0) {
             return ApiErrors.streamInvalidConfig("duplicates window can not be negative");
@@ -137,7 +137,7 @@ final class StreamConfigValidator {
         }
         ApiError error = counterError(config);
         error = error == null ? discardError(config) : error;
-        error = error == null ? markerError(config, pedantic) : error;
+        error = error == null ? deleteMarkerError(config, pedantic) : error;
         error = error == null && config.allowMsgSchedules() ? scheduleError(config, pedantic) : error;
         return error == null && config.persistMode().equals(ASYNC) ? asyncError(config) : error;
     }
@@ -176,7 +176,7 @@ final class StreamConfigValidator {
                 : ApiErrors.streamInvalidConfig("counter stream can only use limits retention");
     }
 
-    private static @Nullable ApiError markerError(StreamConfig config, boolean pedantic) {
+    private static @Nullable ApiError deleteMarkerError(StreamConfig config, boolean pedantic) {
         long ttlNanos = config.subjectDeleteMarkerTtlNanos();
         if (ttlNanos < 0) {
             return ApiErrors.streamInvalidConfig("subject delete marker TTL must not be negative");
@@ -184,7 +184,7 @@ final class StreamConfigValidator {
         if (ttlNanos > 0 && ttlNanos < Micros.SECOND * Micros.NANOS_PER_MICRO) {
             return ApiErrors.streamInvalidConfig("subject delete marker TTL must be at least 1 second");
         }
-        return pedantic && ttlNanos > 0 ? PedanticValidator.markerError(config) : null;
+        return pedantic && ttlNanos > 0 ? PedanticValidator.deleteMarkerError(config) : null;
     }
 
     private static @Nullable ApiError scheduleError(StreamConfig config, boolean pedantic) {
@@ -220,8 +220,8 @@ final class StreamConfigValidator {
                 && config.sources().isEmpty()) {
             builder.duplicateWindowNanos(
                     config.maxAgeNanos() == 0
-                            ? DEFAULT_WINDOW_NANOS
-                            : Math.min(DEFAULT_WINDOW_NANOS, config.maxAgeNanos()));
+                            ? DEFAULT_DUPLICATE_WINDOW_NANOS
+                            : Math.min(DEFAULT_DUPLICATE_WINDOW_NANOS, config.maxAgeNanos()));
         }
         if (config.allowMsgSchedules() && !config.allowRollup()) {
             builder.allowRollup(true);
@@ -265,9 +265,10 @@ final class StreamConfigValidator {
      */
     static boolean isImplicitRepublish(Republish republish, StreamConfig config) {
         SubjectTransform transform = config.subjectTransform();
-        boolean isAll = (republish.src().isEmpty() || republish.src().equals(">"))
-                && republish.dest().equals(">");
-        return isAll && transform != null && config.subjects().equals(List.of(transform.src()));
+        boolean republishesEverything =
+                (republish.src().isEmpty() || republish.src().equals(">"))
+                        && republish.dest().equals(">");
+        return republishesEverything && transform != null && config.subjects().equals(List.of(transform.src()));
     }
 
     private static long normalizeLimit(long limit) {
@@ -281,20 +282,21 @@ final class StreamConfigValidator {
             if (!Subjects.isValid(subject)) {
                 return ApiErrors.streamInvalidConfig("invalid subject");
             }
-            ApiError reserved = reservedError(config, subject);
-            if (reserved != null) {
-                return reserved;
+            ApiError reservedSubjectError = reservedSubjectError(config, subject);
+            if (reservedSubjectError != null) {
+                return reservedSubjectError;
             }
-            for (String later : subjects.subList(i + 1, subjects.size())) {
-                if (Subjects.overlap(subject, later)) {
-                    return ApiErrors.streamInvalidConfig("subject \"" + subject + "\" overlaps with \"" + later + "\"");
+            for (String laterSubject : subjects.subList(i + 1, subjects.size())) {
+                if (Subjects.overlap(subject, laterSubject)) {
+                    return ApiErrors.streamInvalidConfig(
+                            "subject \"" + subject + "\" overlaps with \"" + laterSubject + "\"");
                 }
             }
         }
         return null;
     }
 
-    private static @Nullable ApiError reservedError(StreamConfig config, String subject) {
+    private static @Nullable ApiError reservedSubjectError(StreamConfig config, String subject) {
         if (subject.equals(">")) {
             if (!config.noAck()) {
                 return ApiErrors.streamInvalidConfig("capturing all subjects requires no-ack to be true");

@@ -48,13 +48,13 @@ public final class StreamMovePlanner {
             }
             peers.add(0, from);
         }
-        ApiResult<List<Integer>> chosen =
+        ApiResult<List<Integer>> expandedPeers =
                 expandPeers(current, peers, withTags(current.config(), request), request.cluster());
-        if (chosen instanceof ApiResult.Failed<List<Integer>> failed) {
+        if (expandedPeers instanceof ApiResult.Failed<List<Integer>> failed) {
             return ApiResult.failed(failed.error());
         }
         return planner.planMove(
-                current.withRequest(current.client(), reply), ((ApiResult.Ok<List<Integer>>) chosen).value());
+                current.withRequest(current.client(), reply), ((ApiResult.Ok<List<Integer>>) expandedPeers).value());
     }
 
     /** Adds the request's tags to the stream's placement, for this peer selection only. */
@@ -89,9 +89,9 @@ public final class StreamMovePlanner {
             }
             PlacementResult remote = groups.select(config, cluster, replicas, List.of(), 0, List.of());
             if (remote instanceof PlacementResult.Placed placed) {
-                List<Integer> all = new ArrayList<>(peers);
-                all.addAll(placed.peers());
-                return new ApiResult.Ok<>(all);
+                List<Integer> combinedPeers = new ArrayList<>(peers);
+                combinedPeers.addAll(placed.peers());
+                return new ApiResult.Ok<>(combinedPeers);
             }
             error.add(((PlacementResult.Rejected) remote).error());
         }

@@ -38,12 +38,12 @@ public final class StreamPlanner {
     /** Plans the creation of a stream. If an identical stream exists, its assignment is proposed again. */
     public ApiResult<List<MetaEntry>> create(
             ClientInfo client, ApiRequest.StreamCreate request, AccountLimits limits, Inbox reply) {
-        ApiResult<StreamConfig> checked =
+        ApiResult<StreamConfig> validated =
                 validateAndComplete(request.config(), request.pedantic(), client.account(), limits);
-        if (checked instanceof ApiResult.Failed<StreamConfig> failed) {
+        if (validated instanceof ApiResult.Failed<StreamConfig> failed) {
             return ApiResult.failed(failed.error());
         }
-        StreamConfig config = ((ApiResult.Ok<StreamConfig>) checked).value();
+        StreamConfig config = ((ApiResult.Ok<StreamConfig>) validated).value();
         if (clusterView.isStandalone() && config.numReplicas() > 1) {
             return ApiResult.failed(ApiErrors.STREAM_REPLICAS_NOT_SUPPORTED);
         }
@@ -65,11 +65,11 @@ public final class StreamPlanner {
      */
     public ApiResult<List<MetaEntry>> restore(
             ClientInfo client, StreamConfig requested, AccountLimits limits, Inbox reply) {
-        ApiResult<StreamConfig> checked = validateAndComplete(requested, false, client.account(), limits);
-        if (checked instanceof ApiResult.Failed<StreamConfig> failed) {
+        ApiResult<StreamConfig> validated = validateAndComplete(requested, false, client.account(), limits);
+        if (validated instanceof ApiResult.Failed<StreamConfig> failed) {
             return ApiResult.failed(failed.error());
         }
-        StreamConfig config = ((ApiResult.Ok<StreamConfig>) checked).value();
+        StreamConfig config = ((ApiResult.Ok<StreamConfig>) validated).value();
         ApiError error = ApiResult.firstError(
                 () -> clusterView.isStandalone() && config.numReplicas() > 1
                         ? ApiErrors.STREAM_REPLICAS_NOT_SUPPORTED
@@ -84,13 +84,13 @@ public final class StreamPlanner {
     }
 
     private ApiResult<List<MetaEntry>> place(
-            ClientInfo client, StreamConfig config, AccountLimits limits, Inbox reply, boolean isRestored) {
-        ApiError overLimit = AccountLimitValidator.capacityError(
+            ClientInfo client, StreamConfig config, AccountLimits limits, Inbox reply, boolean awaitsRestore) {
+        ApiError capacityError = AccountLimitValidator.capacityError(
                 config,
                 limits,
                 () -> clusterView.inflight().streams(client.account()).values());
-        if (overLimit != null) {
-            return ApiResult.failed(overLimit);
+        if (capacityError != null) {
+            return ApiResult.failed(capacityError);
         }
         ApiResult<GroupAssignment> group =
                 groups.forStream(clusterView.isStandalone() ? withoutPlacement(config) : config, client);
@@ -104,9 +104,9 @@ public final class StreamPlanner {
             return ApiResult.failed(creationError);
         }
         GroupAssignment placed = ((ApiResult.Ok<GroupAssignment>) group).value();
-        String sync = "$JSC.SYNC." + clusterView.randomId();
-        return singleEntry(new MetaEntry.AssignStream(
-                new StreamAssignment(client, clusterView.wallTime(), config, placed, sync, reply, isRestored)));
+        String syncSubject = "$JSC.SYNC." + clusterView.randomId();
+        return singleEntry(new MetaEntry.AssignStream(new StreamAssignment(
+                client, clusterView.wallTime(), config, placed, syncSubject, reply, awaitsRestore)));
     }
 
     private static StreamConfig withoutPlacement(StreamConfig config) {
@@ -116,11 +116,11 @@ public final class StreamPlanner {
     /** Validates a requested configuration and adds the defaults and the server's metadata. */
     private ApiResult<StreamConfig> validateAndComplete(
             StreamConfig requested, boolean pedantic, String account, AccountLimits limits) {
-        ApiResult<StreamConfig> checked =
+        ApiResult<StreamConfig> validated =
                 StreamConfigValidator.validate(requested, pedantic, name -> findConfig(account, name), limits);
-        return checked instanceof ApiResult.Ok<StreamConfig> ok
+        return validated instanceof ApiResult.Ok<StreamConfig> ok
                 ? new ApiResult.Ok<>(withRequiredLevel(withMirrorSettings(ok.value(), account)))
-                : checked;
+                : validated;
     }
 
     private @Nullable StreamConfig findConfig(String account, String name) {
@@ -176,7 +176,7 @@ public final class StreamPlanner {
     }
 
     /** Returns whether the update reduces the replica count, so that planning needs to know the stream's leader. */
-    public boolean needsLeader(String account, StreamConfig next) {
+    public boolean reducesReplicaCount(String account, StreamConfig next) {
         StreamAssignment current = clusterView.inflight().stream(account, next.name());
         return current != null && next.numReplicas() < current.config().numReplicas();
     }
@@ -214,22 +214,25 @@ public final class StreamPlanner {
         if (error != null) {
             return ApiResult.failed(error);
         }
-        boolean scale = !clusterView.isStandalone() && current.config().numReplicas() != config.numReplicas();
-        boolean move = !clusterView.isStandalone() && isMove(current.config().placement(), config.placement());
-        int surplus = current.group().peers().size() - current.config().numReplicas();
-        if (move && surplus != 0 || scale && surplus > 0 && !policy.allowsScalingDuringMove()) {
+        boolean changesReplicas =
+                !clusterView.isStandalone() && current.config().numReplicas() != config.numReplicas();
+        boolean changesPlacement =
+                !clusterView.isStandalone() && isMove(current.config().placement(), config.placement());
+        int surplusPeers = current.group().peers().size() - current.config().numReplicas();
+        if (changesPlacement && surplusPeers != 0
+                || changesReplicas && surplusPeers > 0 && !policy.allowsScalingDuringMove()) {
             return ApiResult.failed(ApiErrors.moveInProgress(
                     "total peers: " + current.group().peers().size()));
         }
-        if (move && scale) {
+        if (changesPlacement && changesReplicas) {
             return ApiResult.failed(ApiErrors.STREAM_MOVE_AND_SCALE);
         }
         StreamAssignment next = current.withConfig(config.sealed() ? StreamConfigValidator.sealed(config) : config)
                 .withRequest(client, reply);
-        if (move) {
+        if (changesPlacement) {
             return move(next, client);
         }
-        if (scale) {
+        if (changesReplicas) {
             return config.numReplicas() > current.config().numReplicas() ? scaleUp(next) : scaleDown(next, leader);
         }
         return singleEntry(new MetaEntry.UpdateStream(
@@ -237,8 +240,8 @@ public final class StreamPlanner {
     }
 
     /** Returns an error if existing consumers violate the stream's new consumer limits, otherwise null. */
-    private @Nullable ApiError consumersError(ConsumerLimits before, StreamConfig config, String account) {
-        if (config.consumerLimits().equals(before)) {
+    private @Nullable ApiError consumersError(ConsumerLimits oldLimits, StreamConfig config, String account) {
+        if (config.consumerLimits().equals(oldLimits)) {
             return null;
         }
         List<String> violating = new ArrayList<>();
@@ -270,7 +273,7 @@ public final class StreamPlanner {
             scaled = scaled.withName(groups.newName("S", peers.size(), group.storage()))
                     .withPreferred(group.peers().get(0));
         }
-        return withConsumers(next.withGroup(scaled), group);
+        return planUpdateWithConsumers(next.withGroup(scaled), group);
     }
 
     private ApiResult<List<MetaEntry>> scaleDown(StreamAssignment next, int leader) {
@@ -281,7 +284,7 @@ public final class StreamPlanner {
             scaled = scaled.withName(groups.newName("S", 1, group.storage()))
                     .withPreferred(scaled.peers().get(0));
         }
-        return withConsumers(next.withGroup(scaled), group);
+        return planUpdateWithConsumers(next.withGroup(scaled), group);
     }
 
     /** Plans a move to a new placement by appending the target peers. The stream leader later drops the old peers. */
@@ -350,7 +353,7 @@ public final class StreamPlanner {
     }
 
     /** Returns the stream's update entry, followed by entries for the consumers whose peers change with it. */
-    private ApiResult<List<MetaEntry>> withConsumers(StreamAssignment next, GroupAssignment before) {
+    private ApiResult<List<MetaEntry>> planUpdateWithConsumers(StreamAssignment next, GroupAssignment before) {
         List<MetaEntry> entries = new ArrayList<>();
         entries.add(new MetaEntry.UpdateStream(next));
         for (ConsumerAssignment consumer :
@@ -358,7 +361,7 @@ public final class StreamPlanner {
             GroupAssignment group = consumerGroup(consumer, next, before);
             if (group != null) {
                 entries.add(new MetaEntry.AssignConsumer(
-                        consumer.withConfig(rescaled(consumer, group)).withGroup(group)));
+                        consumer.withConfig(configForGroupSize(consumer, group)).withGroup(group)));
             }
         }
         return new ApiResult.Ok<>(List.copyOf(entries));
@@ -392,13 +395,13 @@ public final class StreamPlanner {
 
     /** Gives the group a new name if it grows from one peer to several, or shrinks from several to one. */
     private GroupAssignment renameIfNeeded(GroupAssignment group, GroupAssignment before) {
-        boolean single = !group.isReplicated() || !before.isReplicated();
-        return single && group.isReplicated() != before.isReplicated()
+        boolean eitherIsUnreplicated = !group.isReplicated() || !before.isReplicated();
+        return eitherIsUnreplicated && group.isReplicated() != before.isReplicated()
                 ? group.withName(groups.newName("C", group.peers().size(), group.storage()))
                 : group;
     }
 
-    private static ConsumerConfig rescaled(ConsumerAssignment consumer, GroupAssignment group) {
+    private static ConsumerConfig configForGroupSize(ConsumerAssignment consumer, GroupAssignment group) {
         if (consumer.config().numReplicas() == 0) {
             return consumer.config();
         }

@@ -50,10 +50,11 @@ public final class TextbookReassignmentPolicy implements ReassignmentPolicy {
     }
 
     /** Returns the cluster in the stream's placement, or else that of its last target peer. */
-    private static String targetCluster(ClusterView clusterView, StreamAssignment stream, int last) {
+    private static String targetCluster(ClusterView clusterView, StreamAssignment stream, int lastTargetPeer) {
         Placement placement = stream.config().placement();
-        String cluster =
-                placement == null || placement.cluster().isEmpty() ? clusterView.clusterOf(last) : placement.cluster();
+        String cluster = placement == null || placement.cluster().isEmpty()
+                ? clusterView.clusterOf(lastTargetPeer)
+                : placement.cluster();
         return cluster.isEmpty() ? stream.group().cluster() : cluster;
     }
 

@@ -35,7 +35,7 @@ public final class PeerSelector {
         if (!existing.isEmpty() && existing.size() >= request.replicas()) {
             return new PlacementResult.Placed(existing.subList(0, request.replicas()));
         }
-        String uniqueTag = uniqueTag();
+        String uniqueTag = effectiveUniqueTag();
         rememberTakenTags(servers, uniqueTag);
         List<ServerView> candidates = new ArrayList<>();
         for (ServerView server : servers) {
@@ -43,7 +43,9 @@ public final class PeerSelector {
                 candidates.add(server);
             }
         }
-        return hasEnoughCandidates(candidates, servers) ? placed(candidates) : new PlacementResult.Rejected(error);
+        return hasEnoughCandidates(candidates, servers)
+                ? pickBestCandidates(candidates)
+                : new PlacementResult.Rejected(error);
     }
 
     // Hand-written because composed comparators add several ms to JVM startup.
@@ -60,7 +62,7 @@ public final class PeerSelector {
     }
 
     /** Returns the unique tag prefix to enforce. A placement tag with that prefix disables the constraint. */
-    private String uniqueTag() {
+    private String effectiveUniqueTag() {
         for (String tag : request.tags()) {
             if (!request.uniqueTag().isEmpty() && stripNegation(tag).startsWith(request.uniqueTag())) {
                 return "";
@@ -97,12 +99,15 @@ public final class PeerSelector {
         if (request.ignore().contains(server.peer()) || request.existing().contains(server.peer())) {
             return false;
         }
-        return acceptsAssets(server) && matchesTags(server) && hasCapacity(server) && hasUniqueTag(server, uniqueTag);
+        return acceptsAssets(server)
+                && matchesTags(server)
+                && hasCapacity(server)
+                && tryClaimUniqueTag(server, uniqueTag);
     }
 
     private boolean acceptsAssets(ServerView server) {
         if (server.hasTag(NO_JETSTREAM_TAG)) {
-            error.excludeTag = true;
+            error.hasNoJetStreamTag = true;
             error.reject(server, "has the tag " + NO_JETSTREAM_TAG);
             return false;
         }
@@ -118,7 +123,7 @@ public final class PeerSelector {
                     return false;
                 }
             } else if (!server.hasTag(tag)) {
-                error.noMatchTags.add(tag);
+                error.unmatchedTags.add(tag);
                 error.reject(server, "lacks the tag " + tag);
                 return false;
             }
@@ -140,13 +145,13 @@ public final class PeerSelector {
         return true;
     }
 
-    private boolean hasUniqueTag(ServerView server, String uniqueTag) {
+    private boolean tryClaimUniqueTag(ServerView server, String uniqueTag) {
         if (uniqueTag.isEmpty()) {
             return true;
         }
         String tag = firstTagWithPrefix(server, uniqueTag);
         if (tag.isEmpty() || !takenTags.add(tag)) {
-            error.uniqueTag = true;
+            error.tagNotUnique = true;
             error.reject(
                     server,
                     tag.isEmpty()
@@ -158,22 +163,22 @@ public final class PeerSelector {
     }
 
     private boolean hasEnoughCandidates(List<ServerView> candidates, List<ServerView> servers) {
-        int need = request.replicas() - request.existing().size();
+        int neededPeers = request.replicas() - request.existing().size();
         int quorum = request.replicas() / 2 + 1;
         long online = candidates.stream().filter(s -> !s.offline()).count()
                 + request.existing().size();
-        if (candidates.size() >= need && online >= quorum) {
+        if (candidates.size() >= neededPeers && online >= quorum) {
             return true;
         }
         if (servers.isEmpty()) {
             error.noJsCluster = true;
-        } else if (candidates.size() >= need) {
+        } else if (candidates.size() >= neededPeers) {
             error.offline = true;
         }
         return false;
     }
 
-    private PlacementResult placed(List<ServerView> candidates) {
+    private PlacementResult pickBestCandidates(List<ServerView> candidates) {
         candidates.sort(PeerSelector::compareByFreeSpace);
         if (request.configReplicas() > 1) {
             candidates.sort(PeerSelector::compareByHaStreams);

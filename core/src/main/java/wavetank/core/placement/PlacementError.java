@@ -8,12 +8,12 @@ import java.util.TreeSet;
 /** The reasons why placement failed, accumulated over servers and clusters. Mutable while a selection runs. */
 public final class PlacementError {
     boolean offline;
-    boolean excludeTag;
+    boolean hasNoJetStreamTag;
     boolean noStorage;
-    boolean uniqueTag;
+    boolean tagNotUnique;
     boolean misc;
     boolean noJsCluster;
-    final SortedSet<String> noMatchTags = new TreeSet<>();
+    final SortedSet<String> unmatchedTags = new TreeSet<>();
     final SortedSet<String> excludedTags = new TreeSet<>();
 
     /** A rejected peer and the reason. */
@@ -33,12 +33,12 @@ public final class PlacementError {
     /** Merges in the reasons from another cluster. */
     public void add(PlacementError other) {
         offline |= other.offline;
-        excludeTag |= other.excludeTag;
+        hasNoJetStreamTag |= other.hasNoJetStreamTag;
         noStorage |= other.noStorage;
-        uniqueTag |= other.uniqueTag;
+        tagNotUnique |= other.tagNotUnique;
         misc |= other.misc;
         noJsCluster |= other.noJsCluster;
-        noMatchTags.addAll(other.noMatchTags);
+        unmatchedTags.addAll(other.unmatchedTags);
         excludedTags.addAll(other.excludedTags);
         rejections.addAll(other.rejections);
     }
@@ -47,12 +47,12 @@ public final class PlacementError {
     public String description() {
         StringBuilder text = new StringBuilder("no suitable peers for placement");
         append(text, offline, ", peer offline");
-        append(text, excludeTag, ", exclude tag set");
+        append(text, hasNoJetStreamTag, ", exclude tag set");
         append(text, noStorage, ", insufficient storage");
-        append(text, uniqueTag, ", server tag not unique");
+        append(text, tagNotUnique, ", server tag not unique");
         append(text, misc, ", miscellaneous issue");
         append(text, noJsCluster, ", jetstream not enabled in cluster");
-        append(text, !noMatchTags.isEmpty(), ", tags not matched ['" + String.join("', '", noMatchTags) + "']");
+        append(text, !unmatchedTags.isEmpty(), ", tags not matched ['" + String.join("', '", unmatchedTags) + "']");
         append(text, !excludedTags.isEmpty(), ", tags excluded ['" + String.join("', '", excludedTags) + "']");
         return text.toString();
     }

@@ -8,7 +8,7 @@ public interface RaftHost {
      * @param group name of the group
      * @param bootstrapPeers the peer set to use if none is persisted
      * @param bootstrapSize the cluster size to use if none is persisted
-     * @param file true for a file-backed log, false for an in-memory log
+     * @param fileBacked true for a file-backed log, false for an in-memory log
      * @param recovering see {@link RaftOptions}
      * @param scaleUp see {@link RaftOptions}
      * @param observer see {@link RaftOptions}
@@ -17,7 +17,7 @@ public interface RaftHost {
             String group,
             long bootstrapPeers,
             int bootstrapSize,
-            boolean file,
+            boolean fileBacked,
             boolean recovering,
             boolean scaleUp,
             boolean observer) {}

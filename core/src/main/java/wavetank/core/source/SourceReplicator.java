@@ -170,7 +170,7 @@ public final class SourceReplicator {
         }
         releaseConsumer();
         long bits = env.random().bits(RandomStream.IDS, env.server(), identity().hashCode(), env.now());
-        String id = NameHash.random(bits, ID_LENGTH);
+        String id = NameHash.fromRandomBits(bits, ID_LENGTH);
         String requestedSubject = (isMirror ? "$JS.M." : "$JS.S.") + id;
         deliverSubject = requestedSubject;
         channel.sendToAll(new SourceMessage.CreateConsumer(

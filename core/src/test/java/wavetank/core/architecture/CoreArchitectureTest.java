@@ -42,10 +42,10 @@ final class CoreArchitectureTest {
         return layers;
     }
 
-    private static void allow(SortedMap<String, List<String>> layers, String layer, String... others) {
+    private static void allow(SortedMap<String, List<String>> layers, String layer, String... dependencies) {
         layers.put(
                 "wavetank.core." + layer,
-                Stream.of(others).map(other -> "wavetank.core." + other).toList());
+                Stream.of(dependencies).map(other -> "wavetank.core." + other).toList());
     }
 
     static Stream<ArchRule> rules() {
@@ -148,12 +148,13 @@ final class CoreArchitectureTest {
 
     @Test
     void everyPackageIsNullMarked() {
-        assertThat(PackageRules.unmarked(CORE)).isEmpty();
+        assertThat(PackageRules.packagesWithoutNullMarked(CORE)).isEmpty();
     }
 
     @Test
     void detectsMissingPackageInfo() {
-        JavaClasses others = new ClassFileImporter().importClasses(ArchRule.class);
-        assertThat(PackageRules.unmarked(others)).containsExactly("com.tngtech.archunit.lang");
+        JavaClasses unmarkedClasses = new ClassFileImporter().importClasses(ArchRule.class);
+        assertThat(PackageRules.packagesWithoutNullMarked(unmarkedClasses))
+                .containsExactly("com.tngtech.archunit.lang");
     }
 }

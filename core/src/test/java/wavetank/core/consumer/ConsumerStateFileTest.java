@@ -91,8 +91,8 @@ final class ConsumerStateFileTest {
         ConsumerState state = partlyAcknowledgedState();
         FileCorruption corruption =
                 bits % 2 == 0 ? new FileCorruption.BitFlips(bits, 0) : new FileCorruption.Truncation(bits);
-        ConsumerState read =
+        ConsumerState recovered =
                 ConsumerStateFile.corrupt(state, corruption, random::nextDouble).read(state);
-        assertThat(read == null || read.floorStream() >= 0).isTrue();
+        assertThat(recovered == null || recovered.floorStream() >= 0).isTrue();
     }
 }

@@ -38,12 +38,12 @@ final class ConsumerStateTest {
     }
 
     @Test
-    void newConsumerNeedsAll() {
+    void newConsumerNeedsAllMessages() {
         assertThat(neededAmongFirstFive(AckPolicy.EXPLICIT)).containsExactly(1L, 2L, 3L, 4L, 5L);
     }
 
     @Test
-    void messagesBeforeItsStartAreNotNeeded() {
+    void messagesBeforeStartSequenceAreNotNeeded() {
         state.skipTo(4, AckPolicy.EXPLICIT);
         assertThat(neededAmongFirstFive(AckPolicy.EXPLICIT)).containsExactly(4L, 5L);
     }
@@ -101,11 +101,11 @@ final class ConsumerStateTest {
 
     @ParameterizedTest
     @CsvSource({"99999, true, 1", "100000, false, 3"})
-    void killLosesChangesSinceLastFlush(long killedAt, boolean loses, long delivered) {
+    void killLosesChangesSinceLastFlush(long killedAt, boolean losesChanges, long delivered) {
         state.mutate(0, () -> deliver(AckPolicy.EXPLICIT, 1));
         state.mutate(40_000, () -> deliver(AckPolicy.EXPLICIT, 2));
         state.mutate(80_000, () -> deliver(AckPolicy.EXPLICIT, 3));
-        assertThat(state.onProcessKilled(killedAt)).isEqualTo(loses);
+        assertThat(state.onProcessKilled(killedAt)).isEqualTo(losesChanges);
         assertThat(state.deliveredStream()).isEqualTo(delivered);
     }
 
@@ -115,14 +115,15 @@ final class ConsumerStateTest {
      */
     @ParameterizedTest
     @CsvSource({"5, 5, 5, 2, 3", "4, 4, 4, 2, 2", "2, 2, 2, 2, 0", "1, 1, 5, 1, 0", "0, 0, 5, 0, 0"})
-    void truncatesToEndOfStream(long end, long stream, long consumer, long floor, int pendingCount) {
+    void truncatesToEndOfStream(
+            long streamLastSeq, long deliveredStream, long deliveredConsumer, long floorStream, int pendingCount) {
         deliver(AckPolicy.EXPLICIT, 1, 2, 3, 4, 5);
         acknowledge(AckPolicy.EXPLICIT, 1);
         acknowledge(AckPolicy.EXPLICIT, 2);
-        state.truncateTo(end);
-        assertThat(state.deliveredStream()).isEqualTo(stream);
-        assertThat(state.deliveredConsumer()).isEqualTo(consumer);
-        assertThat(state.floorStream()).isEqualTo(floor);
+        state.truncateTo(streamLastSeq);
+        assertThat(state.deliveredStream()).isEqualTo(deliveredStream);
+        assertThat(state.deliveredConsumer()).isEqualTo(deliveredConsumer);
+        assertThat(state.floorStream()).isEqualTo(floorStream);
         assertThat(state.pending()).hasSize(pendingCount);
     }
 }

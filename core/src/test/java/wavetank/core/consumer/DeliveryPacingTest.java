@@ -36,10 +36,10 @@ final class DeliveryPacingTest {
 
     @Test
     void rateLimiterAllowsOneBurstThenLimitsBytesPerSecond() {
-        DeliveryRateLimiter limit = new DeliveryRateLimiter(800, 60);
-        assertThat(limit.reserve(0, 60)).isZero();
-        assertThat(limit.reserve(0, 50)).isEqualTo(SECOND / 2);
-        assertThat(limit.reserve(10 * SECOND, 60)).isZero();
+        DeliveryRateLimiter limiter = new DeliveryRateLimiter(800, 60);
+        assertThat(limiter.reserve(0, 60)).isZero();
+        assertThat(limiter.reserve(0, 50)).isEqualTo(SECOND / 2);
+        assertThat(limiter.reserve(10 * SECOND, 60)).isZero();
     }
 
     @Test

@@ -15,7 +15,7 @@ import wavetank.core.api.consumer.Delivery;
 
 /** Tests which pull request receives each message and which status the others receive. */
 final class PullQueueTest implements PullQueue.Callbacks, StatusMessages.Position {
-    private static final int BYTES = 10;
+    private static final int MESSAGE_BYTES = 10;
 
     private final List<String> statuses = new ArrayList<>();
     private final List<String> unsubscribed = new ArrayList<>();
@@ -24,20 +24,20 @@ final class PullQueueTest implements PullQueue.Callbacks, StatusMessages.Positio
     private String pin = "";
     private long now;
 
-    private void pull(String client, int batch, long seconds) {
-        pull(client, new ApiRequest.Next(batch, seconds * SECOND * NANOS_PER_MICRO, false, 0, 0));
+    private void pull(String client, int batch, long expirySeconds) {
+        pull(client, new ApiRequest.Next(batch, expirySeconds * SECOND * NANOS_PER_MICRO, false, 0, 0));
     }
 
     private void pull(String client, ApiRequest.Next request) {
         queue.add(new PullRequest(new Inbox(0, 0, 0, client), request, now));
     }
 
-    private String next() {
-        return next(0, 0);
+    private String nextRecipient() {
+        return nextRecipient(0, 0);
     }
 
-    private String next(long pending, int ackPending) {
-        PullRequest request = queue.next(BYTES, new PullQueue.DeliveryContext(now, pending, ackPending, pin));
+    private String nextRecipient(long pending, int ackPending) {
+        PullRequest request = queue.next(MESSAGE_BYTES, new PullQueue.DeliveryContext(now, pending, ackPending, pin));
         return request == null ? "none" : request.reply.subject();
     }
 
@@ -54,7 +54,13 @@ final class PullQueueTest implements PullQueue.Callbacks, StatusMessages.Positio
     void servesRequestsRoundRobinUntilComplete() {
         pull("a", 2, 0);
         pull("b", 3, 0);
-        assertThat(List.of(next(), next(), next(), next(), next(), next()))
+        assertThat(List.of(
+                        nextRecipient(),
+                        nextRecipient(),
+                        nextRecipient(),
+                        nextRecipient(),
+                        nextRecipient(),
+                        nextRecipient()))
                 .containsExactly("a", "b", "a", "b", "b", "none");
         assertThat(statuses).isEmpty();
     }
@@ -62,7 +68,7 @@ final class PullQueueTest implements PullQueue.Callbacks, StatusMessages.Positio
     @Test
     void expiredRequestReceivesTimeoutWithPendingCounts() {
         pull("a", 3, 1);
-        assertThat(next()).isEqualTo("a");
+        assertThat(nextRecipient()).isEqualTo("a");
         now = SECOND;
         queue.sweep(now, false);
         assertThat(statuses).containsExactly("a 408 Request Timeout Nats-Pending-Messages=2 Nats-Pending-Bytes=0");
@@ -74,15 +80,15 @@ final class PullQueueTest implements PullQueue.Callbacks, StatusMessages.Positio
         pull("a", 1, 0);
         pull("b", 1, 0);
         unsubscribed.add("a");
-        assertThat(next()).isEqualTo("b");
+        assertThat(nextRecipient()).isEqualTo("b");
         assertThat(statuses).isEmpty();
     }
 
     @Test
     void messageThatIsTooLargeEndsTheRequest() {
-        pull("a", new ApiRequest.Next(5, 0, false, BYTES + 4, 0));
-        assertThat(next()).isEqualTo("a");
-        assertThat(next()).isEqualTo("none");
+        pull("a", new ApiRequest.Next(5, 0, false, MESSAGE_BYTES + 4, 0));
+        assertThat(nextRecipient()).isEqualTo("a");
+        assertThat(nextRecipient()).isEqualTo("none");
         assertThat(statuses)
                 .containsExactly("a 409 Message Size Exceeds MaxBytes Nats-Pending-Messages=4 Nats-Pending-Bytes=4");
     }
@@ -112,15 +118,16 @@ final class PullQueueTest implements PullQueue.Callbacks, StatusMessages.Positio
         pull("five", requestWith(new ApiRequest.Priority(true, "g", 0, 0, "", 5)));
         pull("one", requestWith(new ApiRequest.Priority(true, "g", 0, 0, "", 1)));
         pull("also one", requestWith(new ApiRequest.Priority(true, "g", 0, 0, "", 1)));
-        assertThat(List.of(next(), next(), next())).containsExactly("one", "also one", "five");
+        assertThat(List.of(nextRecipient(), nextRecipient(), nextRecipient()))
+                .containsExactly("one", "also one", "five");
     }
 
     @Test
     void overflowRequestWaitsForThreshold() {
         setPolicy(PullQueue.OVERFLOW);
         pull("overflow", requestWith(new ApiRequest.Priority(true, "g", 10, 5, "", 0)));
-        assertThat(next(9, 4)).isEqualTo("none");
-        assertThat(next(9, 5)).isEqualTo("overflow");
+        assertThat(nextRecipient(9, 4)).isEqualTo("none");
+        assertThat(nextRecipient(9, 5)).isEqualTo("overflow");
     }
 
     @Test
@@ -128,13 +135,13 @@ final class PullQueueTest implements PullQueue.Callbacks, StatusMessages.Positio
         setPolicy(PullQueue.PINNED);
         pull("a", 1, 0);
         pull("b", 1, 0);
-        assertThat(next()).isEqualTo("a");
+        assertThat(nextRecipient()).isEqualTo("a");
         assertThat(pin).isEqualTo("pin of a");
-        assertThat(next()).isEqualTo("none");
+        assertThat(nextRecipient()).isEqualTo("none");
         pull("a", requestWith(new ApiRequest.Priority(true, "g", 0, 0, "pin of a", 0)));
-        assertThat(next()).isEqualTo("a");
+        assertThat(nextRecipient()).isEqualTo("a");
         pull("c", requestWith(new ApiRequest.Priority(true, "g", 0, 0, "pin of c", 0)));
-        assertThat(next()).isEqualTo("none");
+        assertThat(nextRecipient()).isEqualTo("none");
         assertThat(statuses).containsExactly("c 423 Nats-Wrong-Pin-Id Nats-Pending-Messages=1 Nats-Pending-Bytes=0");
     }
 
@@ -143,9 +150,9 @@ final class PullQueueTest implements PullQueue.Callbacks, StatusMessages.Positio
         setPolicy(PullQueue.PINNED);
         pull("a", 3, 0);
         pull("b", 3, 0);
-        assertThat(List.of(next(), next())).containsExactly("a", "a");
+        assertThat(List.of(nextRecipient(), nextRecipient())).containsExactly("a", "a");
         pin = "";
-        assertThat(List.of(next(), next())).containsExactly("b", "b");
+        assertThat(List.of(nextRecipient(), nextRecipient())).containsExactly("b", "b");
         assertThat(statuses).containsExactly("a 423 Nats-Wrong-Pin-Id Nats-Pending-Messages=1 Nats-Pending-Bytes=0");
     }
 
@@ -155,19 +162,19 @@ final class PullQueueTest implements PullQueue.Callbacks, StatusMessages.Positio
         pull("a", 1, 0);
         pull("b", 1, 0);
         unsubscribed.add("a");
-        assertThat(next()).isEqualTo("b");
+        assertThat(nextRecipient()).isEqualTo("b");
         assertThat(pinned).containsExactly("pin of a", "pin of b");
         pin = "";
         pull("a", 1, 0);
-        assertThat(next()).isEqualTo("none");
+        assertThat(nextRecipient()).isEqualTo("none");
         assertThat(pin).isEqualTo("pin of a");
     }
 
     @Test
     void clearsPinWhenMessageExceedsMaxBytes() {
         setPolicy(PullQueue.PINNED);
-        pull("a", new ApiRequest.Next(1, 0, false, BYTES - 1, 0));
-        assertThat(next()).isEqualTo("none");
+        pull("a", new ApiRequest.Next(1, 0, false, MESSAGE_BYTES - 1, 0));
+        assertThat(nextRecipient()).isEqualTo("none");
         assertThat(pinned).containsExactly("pin of a");
         assertThat(pin).isEmpty();
     }
@@ -183,8 +190,8 @@ final class PullQueueTest implements PullQueue.Callbacks, StatusMessages.Positio
     public void send(Inbox to, Delivery status) {
         StringBuilder text = new StringBuilder(to.subject());
         status.headers().fields().forEach(field -> {
-            boolean isPlain = field.name().equals("Status") || field.name().equals("Description");
-            text.append(' ').append(isPlain ? "" : field.name() + "=").append(field.value());
+            boolean isStatusLine = field.name().equals("Status") || field.name().equals("Description");
+            text.append(' ').append(isStatusLine ? "" : field.name() + "=").append(field.value());
         });
         statuses.add(text.toString());
     }

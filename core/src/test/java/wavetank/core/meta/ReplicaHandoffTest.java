@@ -73,10 +73,10 @@ class ReplicaHandoffTest {
     @Test
     void groupScaledToOnePeerStaysReplicatedUntilHandoffCompletes() {
         assign(group("S-R3F-a", 0, 1, 2));
-        GroupAssignment last = assign(group("S-R1F-b", 0));
-        assertThat(last.name()).isEqualTo("S-R3F-a");
-        assertThat(last.isReplicated()).isTrue();
-        assertThat(apply(completeHandoff(last)).isReplicated()).isFalse();
+        GroupAssignment finalGroup = assign(group("S-R1F-b", 0));
+        assertThat(finalGroup.name()).isEqualTo("S-R3F-a");
+        assertThat(finalGroup.isReplicated()).isTrue();
+        assertThat(apply(completeHandoff(finalGroup)).isReplicated()).isFalse();
     }
 
     /** If all three peers bootstrapped together, the two empty new peers could elect a leader without the data. */
@@ -86,8 +86,8 @@ class ReplicaHandoffTest {
         GroupAssignment grown = assign(group("S-R3F-b", 2, 0, 1));
         assertThat(grown.bootstrapPeers()).isEqualTo(0b100);
         assertThat(assign(group("S-R3F-b", 2, 0, 3)).bootstrapPeers()).isEqualTo(0b100);
-        GroupAssignment last = assign(group("S-R3F-b", 2, 0, 1));
-        assertThat(apply(completeHandoff(last)).bootstrapPeers()).isEqualTo(0b111);
+        GroupAssignment finalGroup = assign(group("S-R3F-b", 2, 0, 1));
+        assertThat(apply(completeHandoff(finalGroup)).bootstrapPeers()).isEqualTo(0b111);
     }
 
     @Test
@@ -103,7 +103,7 @@ class ReplicaHandoffTest {
     }
 
     @Test
-    void completedMoveReleasesOldPeersUnlessStreamWasReassigned() {
+    void completedMoveMarksOldPeersAsLeavingUnlessStreamWasReassigned() {
         assign(group("S", 0, 1, 2));
         GroupAssignment moving = assign(group("S", 0, 1, 2, 3, 4));
         MetaEntry moveCompleted =

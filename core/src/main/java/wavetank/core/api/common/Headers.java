@@ -14,7 +14,7 @@ public record Headers(List<Header> fields, int size) {
 
     public static final Headers NONE = new Headers(List.of());
 
-    private static final int VERSION_LINE = "NATS/1.0\r\n".length();
+    private static final int VERSION_LINE_LENGTH = "NATS/1.0\r\n".length();
 
     public Headers {
         fields = List.copyOf(fields);
@@ -29,7 +29,7 @@ public record Headers(List<Header> fields, int size) {
         if (fields.isEmpty()) {
             return 0;
         }
-        int size = VERSION_LINE + 2;
+        int size = VERSION_LINE_LENGTH + 2;
         for (Header field : fields) {
             size += field.name().length() + field.value().length() + 4;
         }

@@ -25,7 +25,7 @@ public final class SubjectMapping {
     private static final int FNV_PRIME = 0x01000193;
 
     /** The identity mapping. */
-    private static final SubjectMapping NONE = new SubjectMapping(new SubjectTransform("", ""));
+    private static final SubjectMapping IDENTITY = new SubjectMapping(new SubjectTransform("", ""));
 
     private final String source;
     private final int wildcards;
@@ -45,7 +45,7 @@ public final class SubjectMapping {
 
     /** Compiles a transform, or returns the identity mapping if it is null. */
     public static SubjectMapping of(@Nullable SubjectTransform transform) {
-        return transform == null ? NONE : new SubjectMapping(transform);
+        return transform == null ? IDENTITY : new SubjectMapping(transform);
     }
 
     /** Returns the NATS error text if the transform is invalid, or an empty string if it is valid. */
@@ -113,8 +113,9 @@ public final class SubjectMapping {
         }
         String arguments = call.group(2);
         return switch (call.group(1).toLowerCase(Locale.ROOT)) {
-            case "wildcard" -> hasNumbers(arguments, 1, text) ? wildcard(number(arguments, 0), text) : reject();
-            case "partition" -> hasNumbers(arguments, 0, text) ? partition(arguments, text) : reject();
+            case "wildcard" ->
+                checkNumericArguments(arguments, 1, text) ? wildcard(intArgument(arguments, 0), text) : emptyToken();
+            case "partition" -> checkNumericArguments(arguments, 0, text) ? partition(arguments, text) : emptyToken();
             case "split" -> split(arguments, text);
             case "splitfromleft" -> splitAt(arguments, text, (length, at) -> at, false);
             case "splitfromright" -> splitAt(arguments, text, (length, at) -> length - at, false);
@@ -137,10 +138,10 @@ public final class SubjectMapping {
      * Parses a partition function, which hashes the listed wildcard tokens, or the whole subject if none are listed.
      */
     private Token partition(String arguments, String text) {
-        int partitions = number(arguments, 0);
+        int partitions = intArgument(arguments, 0);
         int[] indexes = new int[arguments.split(",").length - 1];
         for (int i = 0; i < indexes.length; i++) {
-            indexes[i] = number(arguments, i + 1);
+            indexes[i] = intArgument(arguments, i + 1);
             if (indexes[i] > wildcards) {
                 return outOfRange(indexes[i], text);
             }
@@ -165,11 +166,11 @@ public final class SubjectMapping {
 
     private Token split(String arguments, String text) {
         String[] parts = arguments.split(",", -1);
-        if (parts.length != 2 || !hasNumbers(parts[0], 1, text)) {
-            return parts.length == 2 ? reject() : reject(countError(parts.length), text);
+        if (parts.length != 2 || !checkNumericArguments(parts[0], 1, text)) {
+            return parts.length == 2 ? emptyToken() : reject(argumentCountError(parts.length), text);
         }
         String separator = parts[1].trim();
-        Token wildcardToken = wildcard(number(parts[0], 0), text);
+        Token wildcardToken = wildcard(intArgument(parts[0], 0), text);
         return (subject, captures) ->
                 List.of(wildcardToken.render(subject, captures).split(Pattern.quote(separator))).stream()
                         .filter(part -> !part.isEmpty())
@@ -182,12 +183,12 @@ public final class SubjectMapping {
     }
 
     /** Parses a function that splits a token once or into pieces of equal size. */
-    private Token splitAt(String arguments, String text, FirstSplit first, boolean isRepeated) {
-        if (!hasNumbers(arguments, 2, text)) {
-            return reject();
+    private Token splitAt(String arguments, String text, FirstSplit firstSplit, boolean isRepeated) {
+        if (!checkNumericArguments(arguments, 2, text)) {
+            return emptyToken();
         }
-        int argument = number(arguments, 1);
-        Token wildcardToken = wildcard(number(arguments, 0), text);
+        int argument = intArgument(arguments, 1);
+        Token wildcardToken = wildcard(intArgument(arguments, 0), text);
         return (subject, captures) -> {
             String token = wildcardToken.render(subject, captures);
             if (argument == 0 || argument >= token.length()) {
@@ -195,7 +196,7 @@ public final class SubjectMapping {
             }
             StringBuilder result = new StringBuilder(token);
             int inserted = 0;
-            for (int at = first.position(token.length(), argument); at < token.length(); at += argument) {
+            for (int at = firstSplit.position(token.length(), argument); at < token.length(); at += argument) {
                 if (at > 0) {
                     result.insert(at + inserted++, '.');
                 }
@@ -213,27 +214,31 @@ public final class SubjectMapping {
      * Returns whether the arguments are {@code count} numbers (0 allows any positive count), and records the error
      * otherwise.
      */
-    private boolean hasNumbers(String arguments, int count, String text) {
+    private boolean checkNumericArguments(String arguments, int count, String text) {
         int argumentCount = arguments.isBlank() ? 0 : arguments.split(",", -1).length;
         if (argumentCount == 0 || count > 0 && argumentCount != count) {
-            reject(argumentCount < Math.max(count, 1) ? countError(argumentCount) : countError(count + 2), text);
+            reject(
+                    argumentCount < Math.max(count, 1)
+                            ? argumentCountError(argumentCount)
+                            : argumentCountError(count + 2),
+                    text);
         } else if (!NUMBERS.matcher(arguments).matches()) {
             reject("function argument is invalid or in the wrong format", text);
         }
         return error.isEmpty();
     }
 
-    private static String countError(int argumentCount) {
+    private static String argumentCountError(int argumentCount) {
         return (argumentCount < 2 ? "not enough" : "too many") + " arguments passed to the function";
     }
 
-    private static int number(String arguments, int index) {
+    private static int intArgument(String arguments, int index) {
         return Integer.parseInt(arguments.split(",")[index].trim());
     }
 
     private Token reject(String reason, String tokenText) {
         error = "invalid mapping destination: " + reason + " in " + tokenText;
-        return reject();
+        return emptyToken();
     }
 
     private Token outOfRange(int index, String text) {
@@ -242,7 +247,7 @@ public final class SubjectMapping {
     }
 
     /** Returns a placeholder token for a destination whose error has already been recorded. */
-    private static Token reject() {
+    private static Token emptyToken() {
         return (subject, captures) -> "";
     }
 }

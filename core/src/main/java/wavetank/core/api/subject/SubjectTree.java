@@ -26,7 +26,7 @@ public final class SubjectTree<T> {
         @Nullable
         Node<T>[] slots = slots(INITIAL_SLOTS);
 
-        int literals;
+        int literalCount;
 
         @Nullable
         Node<T> partialWildcard;
@@ -55,8 +55,8 @@ public final class SubjectTree<T> {
         }
 
         @Nullable
-        Node<T> literal(String subject, int from, int to) {
-            int tokenHash = literals == 0 ? 0 : hash(subject, from, to);
+        Node<T> literalChild(String subject, int from, int to) {
+            int tokenHash = literalCount == 0 ? 0 : hash(subject, from, to);
             Node<T> child = slots[tokenHash & slots.length - 1];
             while (child != null && !child.matchesToken(subject, from, to, tokenHash)) {
                 child = child.nextInSlot;
@@ -69,10 +69,10 @@ public final class SubjectTree<T> {
         }
 
         void put(Node<T> child) {
-            if (literals == slots.length) {
-                @Nullable Node<T>[] old = slots;
-                slots = slots(2 * old.length);
-                for (Node<T> first : old) {
+            if (literalCount == slots.length) {
+                @Nullable Node<T>[] oldSlots = slots;
+                slots = slots(2 * oldSlots.length);
+                for (Node<T> first : oldSlots) {
                     for (Node<T> current = first; current != null; ) {
                         Node<T> next = current.nextInSlot;
                         link(current);
@@ -81,7 +81,7 @@ public final class SubjectTree<T> {
                 }
             }
             link(child);
-            literals++;
+            literalCount++;
         }
 
         private void link(Node<T> child) {
@@ -101,7 +101,7 @@ public final class SubjectTree<T> {
             } else {
                 previous.nextInSlot = child.nextInSlot;
             }
-            literals--;
+            literalCount--;
         }
 
         void forEachLiteral(Consumer<Node<T>> visitor) {
@@ -113,7 +113,7 @@ public final class SubjectTree<T> {
         }
 
         boolean isEmpty() {
-            return literals == 0 && partialWildcard == null && fullWildcard == null && values.isEmpty();
+            return literalCount == 0 && partialWildcard == null && fullWildcard == null && values.isEmpty();
         }
     }
 
@@ -146,7 +146,7 @@ public final class SubjectTree<T> {
         return switch (token) {
             case "*" -> node.partialWildcard;
             case ">" -> node.fullWildcard;
-            default -> node.literal(token, 0, token.length());
+            default -> node.literalChild(token, 0, token.length());
         };
     }
 
@@ -191,7 +191,7 @@ public final class SubjectTree<T> {
             return;
         }
         int end = tokenEnd(subject, from);
-        Node<T> literalChild = node.literal(subject, from, end);
+        Node<T> literalChild = node.literalChild(subject, from, end);
         if (literalChild != null) {
             match(literalChild, subject, end + 1, visitor);
         }
@@ -207,11 +207,11 @@ public final class SubjectTree<T> {
      * Visits the values of all patterns that overlap the given pattern (see {@link Subjects#overlap}), in unspecified
      * order.
      */
-    public void overlap(String pattern, Consumer<T> visitor) {
-        overlap(root, pattern, 0, visitor);
+    public void forEachOverlapping(String pattern, Consumer<T> visitor) {
+        forEachOverlapping(root, pattern, 0, visitor);
     }
 
-    private static <T> void overlap(Node<T> node, String pattern, int from, Consumer<T> visitor) {
+    private static <T> void forEachOverlapping(Node<T> node, String pattern, int from, Consumer<T> visitor) {
         if (from > pattern.length()) {
             emitValues(node, visitor);
             return;
@@ -223,15 +223,15 @@ public final class SubjectTree<T> {
             return;
         }
         if (token.equals("*")) {
-            node.forEachLiteral(child -> overlap(child, pattern, end + 1, visitor));
+            node.forEachLiteral(child -> forEachOverlapping(child, pattern, end + 1, visitor));
         } else {
-            Node<T> literalChild = node.literal(pattern, from, end);
+            Node<T> literalChild = node.literalChild(pattern, from, end);
             if (literalChild != null) {
-                overlap(literalChild, pattern, end + 1, visitor);
+                forEachOverlapping(literalChild, pattern, end + 1, visitor);
             }
         }
         if (node.partialWildcard != null) {
-            overlap(node.partialWildcard, pattern, end + 1, visitor);
+            forEachOverlapping(node.partialWildcard, pattern, end + 1, visitor);
         }
         if (node.fullWildcard != null) {
             emitValues(node.fullWildcard, visitor);

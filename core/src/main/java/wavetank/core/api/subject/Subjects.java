@@ -16,12 +16,12 @@ public final class Subjects {
         while (p <= pattern.length() && s <= subject.length()) {
             int pEnd = tokenEnd(pattern, p);
             int sEnd = tokenEnd(subject, s);
-            if (isToken(pattern, p, pEnd, '>')) {
+            if (isWildcardToken(pattern, p, pEnd, '>')) {
                 return true;
             }
-            boolean same = isToken(pattern, p, pEnd, '*')
+            boolean tokensMatch = isWildcardToken(pattern, p, pEnd, '*')
                     || (pEnd - p == sEnd - s && pattern.regionMatches(p, subject, s, pEnd - p));
-            if (!same) {
+            if (!tokensMatch) {
                 return false;
             }
             p = pEnd + 1;
@@ -47,7 +47,7 @@ public final class Subjects {
     public static boolean hasWildcards(String subject) {
         for (int at = 0; at <= subject.length(); at = tokenEnd(subject, at) + 1) {
             int end = tokenEnd(subject, at);
-            if (isToken(subject, at, end, '*') || isToken(subject, at, end, '>')) {
+            if (isWildcardToken(subject, at, end, '*') || isWildcardToken(subject, at, end, '>')) {
                 return true;
             }
         }
@@ -61,11 +61,11 @@ public final class Subjects {
         while (i <= a.length() && j <= b.length()) {
             int aEnd = tokenEnd(a, i);
             int bEnd = tokenEnd(b, j);
-            if (isToken(a, i, aEnd, '>') || isToken(b, j, bEnd, '>')) {
+            if (isWildcardToken(a, i, aEnd, '>') || isWildcardToken(b, j, bEnd, '>')) {
                 return true;
             }
-            boolean tokensOverlap = isToken(a, i, aEnd, '*')
-                    || isToken(b, j, bEnd, '*')
+            boolean tokensOverlap = isWildcardToken(a, i, aEnd, '*')
+                    || isWildcardToken(b, j, bEnd, '*')
                     || (aEnd - i == bEnd - j && a.regionMatches(i, b, j, aEnd - i));
             if (!tokensOverlap) {
                 return false;
@@ -109,7 +109,7 @@ public final class Subjects {
         int at = 0;
         while (at <= subject.length()) {
             int end = tokenEnd(subject, at);
-            if (end == at || (isToken(subject, at, end, '>') && end != subject.length())) {
+            if (end == at || (isWildcardToken(subject, at, end, '>') && end != subject.length())) {
                 return false;
             }
             for (int i = at; i < end; i++) {
@@ -123,7 +123,7 @@ public final class Subjects {
         return true;
     }
 
-    private static boolean isToken(String subject, int from, int to, char wildcard) {
+    private static boolean isWildcardToken(String subject, int from, int to, char wildcard) {
         return to - from == 1 && subject.charAt(from) == wildcard;
     }
 

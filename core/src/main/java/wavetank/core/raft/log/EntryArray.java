@@ -29,13 +29,13 @@ final class EntryArray implements EntryBatch {
         assert entries.length <= MAX_ENTRIES : entries.length;
         this.count = (char) entries.length;
         int size = framingSize(count);
-        boolean operations = true;
+        boolean allOperations = true;
         for (Entry entry : entries) {
             size += entry.size();
-            operations &= entry instanceof Operation;
+            allOperations &= entry instanceof Operation;
         }
         this.encodedSize = size;
-        this.operationsOnly = operations;
+        this.operationsOnly = allOperations;
     }
 
     /** Returns the size in bytes of an append entry with that many entries, excluding their data. */

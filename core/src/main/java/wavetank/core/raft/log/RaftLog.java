@@ -246,11 +246,11 @@ public final class RaftLog {
     }
 
     /**
-     * Returns whether an appended entry is among the first {@code kept} unsynced writes. An unsynced truncation counts
-     * as the first write.
+     * Returns whether an appended entry is among the first {@code survivingWrites} unsynced writes. An unsynced
+     * truncation counts as the first write.
      */
-    public boolean keepsUnsyncedEntry(long kept) {
-        return kept > (truncatedTail == null ? 0 : 1);
+    public boolean keepsUnsyncedEntry(long survivingWrites) {
+        return survivingWrites > (truncatedTail == null ? 0 : 1);
     }
 
     public void markSynced() {
@@ -259,19 +259,19 @@ public final class RaftLog {
     }
 
     /**
-     * Simulates a power failure after which only the first {@code kept} unsynced writes remain.
+     * Simulates a power failure after which only the first {@code survivingWrites} unsynced writes remain.
      *
      * @return the number of entries lost
      */
-    public long loseUnsynced(long kept) {
+    public long loseUnsynced(long survivingWrites) {
         TruncatedTail tail = truncatedTail;
         truncatedTail = null;
         long lost;
-        if (tail != null && kept == 0) {
+        if (tail != null && survivingWrites == 0) {
             lost = Math.max(0, last - Math.max(first, tail.from) + 1);
             restore(tail);
         } else {
-            long lastSurviving = durableLast + kept - (tail == null ? 0 : 1);
+            long lastSurviving = durableLast + survivingWrites - (tail == null ? 0 : 1);
             lost = Math.max(0, last - lastSurviving);
             truncateAfter(last - lost);
         }
@@ -281,11 +281,11 @@ public final class RaftLog {
 
     /** Restores the entries of a truncation that did not reach the disk. */
     private void restore(TruncatedTail tail) {
-        long before = tail.from - 1;
-        truncateAfter(before);
-        if (last != before) {
+        long prevIndex = tail.from - 1;
+        truncateAfter(prevIndex);
+        if (last != prevIndex) {
             clear();
-            restartAfter(before);
+            restartAfter(prevIndex);
         }
         for (TruncatedEntry entry : tail.entries) {
             append(entry.term, entry.commit, entry.prevTerm, last, entry.entries);

@@ -52,11 +52,11 @@ final class TermRuns {
     /**
      * Drops the runs that end before {@code index}.
      *
-     * @param next the start index of the run that follows the last one stored here
+     * @param nextRunStart the start index of the run that follows the last one stored here
      */
-    void dropBefore(long index, long next) {
+    void dropBefore(long index, long nextRunStart) {
         int dropped = 0;
-        while (dropped < count && (dropped + 1 < count ? start(dropped + 1) : next) <= index) {
+        while (dropped < count && (dropped + 1 < count ? start(dropped + 1) : nextRunStart) <= index) {
             dropped++;
         }
         if (dropped > 0) {

@@ -25,7 +25,7 @@ final class CatchupHandler {
 
     /** Handles a follower's request for the entries after its last index. */
     static void onRequest(RaftState node, long now, Message request, RaftEffects out) {
-        cancel(node, now, request.from, out);
+        endPreviousCatchup(node, now, request.from, out);
         long from = request.index + 1;
         if (from < node.log.first()) {
             from = sendSnapshot(node, now, request, out);
@@ -49,7 +49,7 @@ final class CatchupHandler {
      * Ends the peer's previous catch-up, if any. As in NATS, it goes through {@link #finish} only if the log has grown
      * since that catch-up started.
      */
-    private static void cancel(RaftState node, long now, int peer, RaftEffects out) {
+    private static void endPreviousCatchup(RaftState node, long now, int peer, RaftEffects out) {
         CatchupSession session = node.leaderState.findCatchup(peer);
         if (session == null) {
             return;

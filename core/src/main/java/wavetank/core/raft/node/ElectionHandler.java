@@ -89,8 +89,8 @@ final class ElectionHandler {
 
     /** Notifies the state machine, at a limited rate, that the group has no quorum. */
     private static void signalLostQuorum(RaftState node, long now, RaftEffects out) {
-        long last = Math.max(node.startedAt(), node.lostQuorumSignalledAt());
-        if (now - last > LOST_QUORUM_SIGNAL_INTERVAL && LeaderHandler.hasLostQuorum(node, now)) {
+        long lastSignalAt = Math.max(node.startedAt(), node.lostQuorumSignalledAt());
+        if (now - lastSignalAt > LOST_QUORUM_SIGNAL_INTERVAL && LeaderHandler.hasLostQuorum(node, now)) {
             out.leadershipChanged(false, node.term());
             node.recordLostQuorumSignal(now);
         }

@@ -232,6 +232,7 @@ public final class AdvisoryPublisher {
     }
 
     private String idPart(int length, int partIndex) {
-        return NameHash.random(random.bits(RandomStream.IDS, spec.index(), idCounter, ID_DRAW_KEY + partIndex), length);
+        return NameHash.fromRandomBits(
+                random.bits(RandomStream.IDS, spec.index(), idCounter, ID_DRAW_KEY + partIndex), length);
     }
 }

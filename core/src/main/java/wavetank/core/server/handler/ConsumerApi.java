@@ -99,7 +99,7 @@ final class ConsumerApi {
 
     private void create(ApiCall call, ApiRequest.ConsumerCreate request) {
         String account = call.client().account();
-        if (!isOffline(account, request) && planner.needsLeader(account, request)) {
+        if (!isOffline(account, request) && planner.changesReplicaCount(account, request)) {
             String name = request.config().effectiveName();
             gatherer.gather(
                     account,

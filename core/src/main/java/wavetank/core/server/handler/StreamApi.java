@@ -117,7 +117,7 @@ final class StreamApi {
             api.fail(call, type, ApiErrors.STREAM_MISMATCH);
         } else if (current != null && api.nodes.areAllOffline(current.group().peerSet())) {
             api.failLater(call, type, ApiErrors.STREAM_OFFLINE, null, null);
-        } else if (planner.needsLeader(account, newConfig)) {
+        } else if (planner.reducesReplicaCount(account, newConfig)) {
             gatherer.gather(account, "", List.of(name), LEADER_LOOKUP_TIMEOUT, gathered -> {
                 StreamInfo info = gathered.streams().get(name);
                 int leader = info == null || info.cluster() == null

@@ -182,7 +182,7 @@ public final class LeaderClusterView implements ClusterView {
 
     @Override
     public String randomId() {
-        return NameHash.random(env.random().bits(RandomStream.IDS, spec.index(), drawCount++, 0), 8);
+        return NameHash.fromRandomBits(env.random().bits(RandomStream.IDS, spec.index(), drawCount++, 0), 8);
     }
 
     @Override

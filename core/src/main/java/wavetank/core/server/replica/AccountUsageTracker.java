@@ -90,7 +90,7 @@ public final class AccountUsageTracker {
 
     /** Returns whether storing {@code bytes} more would exceed the account's limit. */
     boolean exceedsLimit(String account, Storage storage, long bytes) {
-        long limit = server.limits(account).max(storage);
+        long limit = server.limits(account).maxBytes(storage);
         return limit >= 0 && accountBytes(account, storage) + bytes > limit;
     }
 

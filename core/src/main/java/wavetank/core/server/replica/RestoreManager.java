@@ -71,7 +71,7 @@ final class RestoreManager implements StreamRestoreSession.OutcomeListener {
         }
         boolean isPreferred = assignment.group().preferred() == server.self();
         boolean isOnDisk = server.disk().contains(assignment);
-        if (recovering || !assignment.isRestored() || !isPreferred || isOnDisk) {
+        if (recovering || !assignment.awaitsRestore() || !isPreferred || isOnDisk) {
             return false;
         }
         StreamRestoreSession session =

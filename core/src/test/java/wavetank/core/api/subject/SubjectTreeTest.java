@@ -39,7 +39,7 @@ final class SubjectTreeTest {
         SubjectTree<String> tree = new SubjectTree<>();
         patterns.forEach(pattern -> tree.add(pattern, pattern));
         List<String> found = new ArrayList<>();
-        tree.overlap(query.get(0), found::add);
+        tree.forEachOverlapping(query.get(0), found::add);
         assertThat(found)
                 .containsExactlyInAnyOrderElementsOf(patterns.stream()
                         .filter(pattern -> Subjects.overlap(pattern, query.get(0)))

@@ -71,9 +71,9 @@ class LogPageSharingTest {
         }
     }
 
-    private static void append(RaftLog log, int otherEntry, int inFlight) {
+    private static void append(RaftLog log, int entryOffset, int inFlight) {
         long last = log.last();
-        log.append(1, last - inFlight, 1, last, ENTRIES.get((int) (last + otherEntry) % ENTRIES.size()));
+        log.append(1, last - inFlight, 1, last, ENTRIES.get((int) (last + entryOffset) % ENTRIES.size()));
     }
 
     private static List<?> contents(RaftLog log) {

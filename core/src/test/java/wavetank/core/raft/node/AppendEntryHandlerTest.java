@@ -22,7 +22,7 @@ class AppendEntryHandlerTest {
     }
 
     @Test
-    void storesCommitsAndAcknowledgesMatchingEntry() {
+    void matchingEntryIsStoredAndAcknowledgedAndAdvancesCommit() {
         assertThat(new NodeFixture()
                         .log(0, 1)
                         .started()
@@ -113,13 +113,13 @@ class AppendEntryHandlerTest {
     @Test
     void stalledCatchupIsRequestedAgainOnNextLiveEntry() {
         NodeFixture fixture = new NodeFixture().log(0, 1).started().receive(heartbeat(2, 1, 0, 1, 9));
-        long first = inbox(fixture);
+        long firstInbox = inbox(fixture);
         fixture.advanceMillis(1_900).recordEffects().receive(heartbeat(2, 1, 0, 1, 9));
         assertThat(fixture.effects()).containsExactly("election in 4000 ms");
         fixture.advanceMillis(200).recordEffects().receive(heartbeat(2, 1, 0, 1, 9));
         assertThat(fixture.effects()).containsExactly("-> 2 request catch-up after 1:1", "election in 4000 ms");
-        assertThat(inbox(fixture)).isNotEqualTo(first);
-        fixture.recordEffects().receive(new CatchupEntry(2, first, 1, 0, 1, 1, TestOperation.batch("late"), 1));
+        assertThat(inbox(fixture)).isNotEqualTo(firstInbox);
+        fixture.recordEffects().receive(new CatchupEntry(2, firstInbox, 1, 0, 1, 1, TestOperation.batch("late"), 1));
         assertThat(fixture.effects()).isEmpty();
     }
 
@@ -221,7 +221,7 @@ class AppendEntryHandlerTest {
     }
 
     @Test
-    void truncationUndoesAnUncommittedChange() {
+    void truncationUndoesUncommittedMembershipChange() {
         NodeFixture fixture = new NodeFixture().log(0, 1).started().receive(heartbeat(2, 1, 0, 1, 1));
         fixture.receive(new AppendEntry(2, 1, 0, 1, 1, EntryBatch.of(new Entry.AddPeer(3))));
         assertThat(fixture.node().peers()).isEqualTo(0b1111);
@@ -256,7 +256,7 @@ class AppendEntryHandlerTest {
     }
 
     @Test
-    void leaderTransferToAnotherOrToAnObserverDoesNothing() {
+    void leaderTransferToAnotherPeerOrToAnObserverStartsNoCampaign() {
         NodeFixture other = new NodeFixture()
                 .started()
                 .receive(new AppendEntry(2, 1, 0, 0, 0, EntryBatch.of(new Entry.LeaderTransfer(0))));

@@ -46,7 +46,7 @@ class ElectionHandlerTest {
     }
 
     @Test
-    void grantsTheSameCandidateAgain() {
+    void grantsVoteToSameCandidateAgain() {
         assertThat(new NodeFixture()
                         .voted(5, 2)
                         .started()
@@ -220,7 +220,7 @@ class ElectionHandlerTest {
     }
 
     @Test
-    void candidateIgnoresTheLeaderOfAnOlderTerm() {
+    void candidateRejectsLeaderOfOlderTerm() {
         NodeFixture fixture = new NodeFixture()
                 .voted(4, NO_PEER)
                 .started()
@@ -345,7 +345,7 @@ class ElectionHandlerTest {
     }
 
     @Test
-    void preferredNodeCampaignsImmediatelyAndReportsOtherWinner() {
+    void preferredLeaderCampaignsImmediatelyAndReportsLosingToAnotherNode() {
         NodeFixture fixture = new NodeFixture().started().call((node, out) -> node.campaignImmediately(0));
         assertThat(fixture.node().deadline()).isEqualTo(50_000);
         fixture.recordEffects().receive(new AppendEntry(2, 1, 0, 0, 0, EntryBatch.EMPTY));

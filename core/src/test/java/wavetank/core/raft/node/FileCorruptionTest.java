@@ -22,7 +22,7 @@ import wavetank.core.raft.storage.WriteKind;
 
 /** Tests file corruption and how a member handles it on its next start. */
 class FileCorruptionTest {
-    private static final DoubleSupplier HALF = () -> 0.5;
+    private static final DoubleSupplier CONSTANT_RANDOM_HALF = () -> 0.5;
 
     // ---- damaged records, in a file of ten 100-byte records whose third was removed
 
@@ -46,7 +46,9 @@ class FileCorruptionTest {
     private static List<String> damagedRecords(FileCorruption corruption) {
         List<String> damaged = new ArrayList<>();
         corruption.apply(
-                FILE, HALF, (record, position) -> damaged.add(record + (position == 0 ? "" : " from " + position)));
+                FILE,
+                CONSTANT_RANDOM_HALF,
+                (record, position) -> damaged.add(record + (position == 0 ? "" : " from " + position)));
         return damaged;
     }
 
@@ -65,7 +67,7 @@ class FileCorruptionTest {
         assertThat(damagedRecords(new FileCorruption.Truncation(201))).containsExactly("18");
         assertThat(damagedRecords(new FileCorruption.Truncation(5000))).containsExactly("11");
         assertThat(damagedRecords(new FileCorruption.Truncation(0)))
-                .as("a length of 0 cuts the square root of the file size: 30 of 900 bytes")
+                .as("random length: 900^0.5 = 30 bytes")
                 .containsExactly("20");
     }
 
@@ -87,7 +89,7 @@ class FileCorruptionTest {
     @Test
     void recoveryTruncatesLogAtUnreadableEntry() {
         NodeFixture fixture = new NodeFixture().log(4, 1, 1, 1, 1, 1);
-        assertThat(fixture.storage.corruptLog(new FileCorruption.BitFlips(1, 3), HALF))
+        assertThat(fixture.storage.corruptLog(new FileCorruption.BitFlips(1, 3), CONSTANT_RANDOM_HALF))
                 .isTrue();
         fixture.recordEffects().started();
         assertThat(fixture.effects()).first().isEqualTo("WARN Could not load 3 from WAL");
@@ -106,7 +108,7 @@ class FileCorruptionTest {
     @Test
     void rewrittenEntryIsReadable() {
         NodeFixture fixture = new NodeFixture().log(0, 1, 1, 1, 1);
-        fixture.storage.corruptLog(new FileCorruption.TornTail(), HALF);
+        fixture.storage.corruptLog(new FileCorruption.TornTail(), CONSTANT_RANDOM_HALF);
         fixture.storage.truncateLog(3);
         fixture.storage.log().append(2, 0, 1, 3, TestOperation.batch("new"));
         assertThat(fixture.started().node().lastIndex()).isEqualTo(4);
@@ -115,7 +117,7 @@ class FileCorruptionTest {
     @Test
     void textbookDiscardsCorruptLog() {
         NodeFixture fixture = new NodeFixture().profile(TEXTBOOK).recovering().log(4, 1, 1, 1, 1, 1);
-        fixture.storage.corruptLog(new FileCorruption.TornTail(), HALF);
+        fixture.storage.corruptLog(new FileCorruption.TornTail(), CONSTANT_RANDOM_HALF);
         fixture.started();
         assertThat(fixture.node().lastIndex()).isZero();
         assertThat(fixture.storage.isIntact()).isFalse();
@@ -137,7 +139,7 @@ class FileCorruptionTest {
     @CsvSource({"7, 7, -1", "8, 7, -1", "9, 0, -1", "16, 0, -1"})
     void truncatedTermVoteFileIsPartiallyRead(long truncatedBytes, long term, int vote) {
         NodeFixture fixture = new NodeFixture().voted(7, 2).log(0, 1);
-        fixture.storage.corruptTermVote(new FileCorruption.Truncation(truncatedBytes), HALF);
+        fixture.storage.corruptTermVote(new FileCorruption.Truncation(truncatedBytes), CONSTANT_RANDOM_HALF);
         fixture.started();
         assertThat(fixture.node().term()).isEqualTo(term);
         assertThat(fixture.node().votedFor()).isEqualTo(vote);
@@ -156,7 +158,7 @@ class FileCorruptionTest {
     @Test
     void rewritingVoteClearsCorruption() {
         NodeFixture fixture = new NodeFixture().voted(7, 2).log(0, 1);
-        fixture.storage.corruptTermVote(new FileCorruption.TornTail(), HALF);
+        fixture.storage.corruptTermVote(new FileCorruption.TornTail(), CONSTANT_RANDOM_HALF);
         fixture.storage.writeVote(8, (byte) 1);
         assertThat(fixture.started().node().votedFor()).isEqualTo(1);
     }
@@ -187,13 +189,13 @@ class FileCorruptionTest {
     }
 
     @Test
-    void truncatedPeerFileIsRebuiltFromAssignment() {
+    void truncatedPeerFileIsRebuiltFromAssignmentOnlyIfUnreadable() {
         NodeFixture fixture = withCorruptPeerFile(new FileCorruption.TornTail(), 0);
         fixture.storage.rewriteUnreadablePeers(0b1011, 4);
         assertThat(fixture.started().node().clusterSize()).isEqualTo(4);
-        NodeFixture intact = withCorruptPeerFile(new FileCorruption.Truncation(2), 0);
-        intact.storage.rewriteUnreadablePeers(0b1011, 4);
-        assertThat(intact.started().node().clusterSize()).isEqualTo(3);
+        NodeFixture stillReadable = withCorruptPeerFile(new FileCorruption.Truncation(2), 0);
+        stillReadable.storage.rewriteUnreadablePeers(0b1011, 4);
+        assertThat(stillReadable.started().node().clusterSize()).isEqualTo(3);
     }
 
     /** Observed on a real server: a peer state entry in the log overrides the peer file. */

@@ -204,12 +204,12 @@ final class GroupScriptCommands implements InteractionRunner.CommandSet {
 
     /** {@code peers n1 n2} assigns that peer set on each of its members. The leader also replicates it. */
     private void setKnownPeers(List<String> args) {
-        long set = context.peerSet(args);
+        long peerSet = context.peerSet(args);
         for (int id : context.ids(args)) {
             if (harness().node(id).role() == Role.LEADER) {
-                call(id, node -> node.proposeKnownPeers(harness().now, set, sink(id)));
+                call(id, node -> node.proposeKnownPeers(harness().now, peerSet, sink(id)));
             } else {
-                call(id, node -> node.updateKnownPeers(harness().now, set, sink(id)));
+                call(id, node -> node.updateKnownPeers(harness().now, peerSet, sink(id)));
             }
         }
     }

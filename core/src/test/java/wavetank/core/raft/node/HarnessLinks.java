@@ -58,10 +58,10 @@ final class HarnessLinks {
 
     /** Removes and returns the messages held on a link, in the order in which they were sent. */
     List<Message> takeHeld(int from, int to) {
-        List<Message> late = held.stream()
+        List<Message> heldOnLink = held.stream()
                 .filter(message -> message.from == from && message.to == to)
                 .toList();
-        held.removeAll(late);
-        return late;
+        held.removeAll(heldOnLink);
+        return heldOnLink;
     }
 }

@@ -29,9 +29,9 @@ final class HarnessSafetyChecker {
     private final Map<Long, Long> configurations = new HashMap<>();
 
     /** The term in which each index was first committed. */
-    private final Map<Long, Long> committedIn = new HashMap<>();
+    private final Map<Long, Long> commitTerms = new HashMap<>();
 
-    private final Map<Long, HashChain.State> chains = new HashMap<>();
+    private final Map<Long, HashChain.State> statesByIndex = new HashMap<>();
     private final List<ObservedState> observedStates = new ArrayList<>();
     private long highestCommitted;
 
@@ -46,7 +46,7 @@ final class HarnessSafetyChecker {
         int quorum;
         Role role = Role.FOLLOWER;
         long leaderTerm;
-        long leaderLast;
+        long leaderLastIndex;
         long leaderLastTerm;
     }
 
@@ -73,7 +73,7 @@ final class HarnessSafetyChecker {
     /** Checks log matching: entries with the same index and term have the same contents and the same predecessor. */
     void onStored(RaftHarness.Server server, long index) {
         EntryRecord local = entryAt(server, index);
-        if (!isChange(local.entries)) {
+        if (!isMembershipChange(local.entries)) {
             detectKnownDefects(server.runningNode());
         }
         EntryRecord other = entries.putIfAbsent(new LogPosition(index, local.term), local);
@@ -103,7 +103,7 @@ final class HarnessSafetyChecker {
     void onApplied(RaftHarness.Server server, long index) {
         HashChain.State local = server.chain.state();
         ensure(local.index() == index, "apply order", server, "applied " + index + " but the state is " + local);
-        HashChain.State other = chains.putIfAbsent(index, local);
+        HashChain.State other = statesByIndex.putIfAbsent(index, local);
         ensure(other == null || other.equals(local), "state machine safety", server, "index " + index);
     }
 
@@ -145,21 +145,26 @@ final class HarnessSafetyChecker {
         if (observed.role != Role.LEADER || observed.leaderTerm != node.term()) {
             checkCompleteness(server, node);
         } else {
-            boolean retained = observed.leaderLast <= node.snapshotIndex()
-                    || node.termAt(observed.leaderLast) == observed.leaderLastTerm;
-            ensure(retained, "leader append-only", server, "index " + observed.leaderLast);
+            boolean retained = observed.leaderLastIndex <= node.snapshotIndex()
+                    || node.termAt(observed.leaderLastIndex) == observed.leaderLastTerm;
+            ensure(retained, "leader append-only", server, "index " + observed.leaderLastIndex);
         }
         observed.leaderTerm = node.term();
-        observed.leaderLast = node.lastIndex();
+        observed.leaderLastIndex = node.lastIndex();
         observed.leaderLastTerm = node.lastTerm();
     }
 
     private void checkCompleteness(RaftHarness.Server server, RaftNode node) {
         for (long index = node.snapshotIndex() + 1; index <= highestCommitted; index++) {
             EntryRecord expected = committed.get(index);
-            boolean committedInEarlierTerm = expected != null && committedIn.getOrDefault(index, 0L) < node.term();
-            boolean present = expected == null || !committedInEarlierTerm || node.termAt(index) == expected.term;
-            ensure(present, "leader completeness", server, "index " + index + " of term " + node.termAt(index));
+            boolean committedInEarlierTerm = expected != null && commitTerms.getOrDefault(index, 0L) < node.term();
+            boolean presentIfRequired =
+                    expected == null || !committedInEarlierTerm || node.termAt(index) == expected.term;
+            ensure(
+                    presentIfRequired,
+                    "leader completeness",
+                    server,
+                    "index " + index + " of term " + node.termAt(index));
         }
     }
 
@@ -168,8 +173,8 @@ final class HarnessSafetyChecker {
         for (long index = Math.max(observed.commit, node.snapshotIndex()) + 1; index <= node.commit(); index++) {
             EntryRecord local = entryAt(server, index);
             EntryRecord other = committed.putIfAbsent(index, local);
-            configurations.put(index, configuration(index, local.entries));
-            committedIn.putIfAbsent(index, node.term());
+            configurations.put(index, peersAfter(index, local.entries));
+            commitTerms.putIfAbsent(index, node.term());
             ensure(
                     other == null || other.equals(local),
                     "same entry committed",
@@ -182,7 +187,7 @@ final class HarnessSafetyChecker {
         }
     }
 
-    private long configuration(long index, EntryBatch batch) {
+    private long peersAfter(long index, EntryBatch batch) {
         boolean isPeerState = !batch.operationsOnly() && batch.entry(0) instanceof Entry.PeerState;
         return isPeerState ? ((Entry.PeerState) batch.entry(0)).peers() : applyChange(committedPeers(index - 1), batch);
     }
@@ -220,8 +225,8 @@ final class HarnessSafetyChecker {
      * the change, or a committed change clears the pending one.
      */
     private void detectKnownDefects(RaftNode node) {
-        boolean campaigned = node.role() == Role.CANDIDATE || node.role() == Role.LEADER;
-        if (!campaigned || node.lastIndex() == 0) {
+        boolean isCandidateOrLeader = node.role() == Role.CANDIDATE || node.role() == Role.LEADER;
+        if (!isCandidateOrLeader || node.lastIndex() == 0) {
             return;
         }
         long expected = committedPeers(node.commit());
@@ -229,7 +234,7 @@ final class HarnessSafetyChecker {
         for (long index = Math.max(node.commit() + 1, node.firstIndex()); index <= node.lastIndex(); index++) {
             EntryBatch batch = node.entriesAt(index);
             expected = applyChange(expected, batch);
-            changes += isChange(batch) ? 1 : 0;
+            changes += isMembershipChange(batch) ? 1 : 0;
         }
         if (expected != node.peers()) {
             knownDefect = "campaigned with a peer set that differs from its log";
@@ -254,7 +259,7 @@ final class HarnessSafetyChecker {
         return entry instanceof Entry.RemovePeer remove ? peers & ~PeerSets.of(remove.peer()) : peers;
     }
 
-    private static boolean isChange(EntryBatch batch) {
+    private static boolean isMembershipChange(EntryBatch batch) {
         return !batch.operationsOnly()
                 && (batch.entry(0) instanceof Entry.AddPeer || batch.entry(0) instanceof Entry.RemovePeer);
     }

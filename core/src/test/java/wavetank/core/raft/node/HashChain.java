@@ -29,12 +29,12 @@ final class HashChain {
         hash = 0;
     }
 
-    void apply(long at, long term, EntryBatch entries) {
-        if (at == 1) {
+    void apply(long entryIndex, long term, EntryBatch entries) {
+        if (entryIndex == 1) {
             clear();
         }
-        assert at > index : at + " after " + index;
-        index = at;
+        assert entryIndex > index : entryIndex + " after " + index;
+        index = entryIndex;
         hash = (hash * 31 + term) * 31 + RaftTestFormat.entries(entries).hashCode();
     }
 

@@ -182,6 +182,6 @@ final class SimArchitectureTest {
 
     @Test
     void everyPackageIsNullMarked() {
-        assertThat(PackageRules.unmarked(SIM)).isEmpty();
+        assertThat(PackageRules.packagesWithoutNullMarked(SIM)).isEmpty();
     }
 }

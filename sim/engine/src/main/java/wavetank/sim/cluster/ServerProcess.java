@@ -260,7 +260,7 @@ final class ServerProcess implements ServerRuntime {
         boolean isNew = storage == null;
         if (storage == null) {
             storage = RaftStorage.bootstrap(config.bootstrapPeers(), config.bootstrapSize());
-            host.putStorage(now(), config.group(), storage, config.file());
+            host.putStorage(now(), config.group(), storage, config.fileBacked());
         } else {
             storage.rewriteUnreadablePeers(config.bootstrapPeers(), config.bootstrapSize());
         }

@@ -97,7 +97,7 @@ final class ReadInvariants implements ClusterObserver {
 
     @Override
     public void onMessageLookup(long now, int server, Inbox to) {
-        PendingRead read = to.isSubject() ? null : pendingReads.get(StreamInvariants.key(to.client(), to.request()));
+        PendingRead read = to.hasSubject() ? null : pendingReads.get(StreamInvariants.key(to.client(), to.request()));
         ServerInspector inspector = replicas.inspector(server);
         StreamNode node = read == null || inspector == null ? null : inspector.stream(read.account, read.stream);
         if (read == null || inspector == null || node == null) {

@@ -191,7 +191,7 @@ final class StreamInvariants implements ClusterObserver {
         if (operation instanceof MetaEntry.UpdateStream update) {
             recordConfig(update.assignment());
         } else if (operation instanceof MetaEntry.AssignStream assign
-                && assign.assignment().isRestored()) {
+                && assign.assignment().awaitsRestore()) {
             restoredStreams.add(identity(assign.assignment()));
         }
     }
@@ -270,7 +270,7 @@ final class StreamInvariants implements ClusterObserver {
     /** Checks that an acknowledged message is committed (D1). Unreplicated streams and duplicates are exempt. */
     @Override
     public void onPubAckSent(long now, int server, String account, Inbox to, ApiResponse.PubAck ack) {
-        PendingPublish publish = to.isSubject() ? null : pendingPublishes.get(key(to.client(), to.request()));
+        PendingPublish publish = to.hasSubject() ? null : pendingPublishes.get(key(to.client(), to.request()));
         ServerInspector inspector = replicas.inspector(server);
         StreamNode node = publish == null || inspector == null ? null : inspector.stream(account, ack.stream());
         if (publish == null || inspector == null || node == null) {
@@ -480,7 +480,7 @@ final class StreamInvariants implements ClusterObserver {
         private boolean mayHoldRestoredMessages() {
             boolean isMirrorOrSource = stream.config().mirror() != null
                     || !stream.config().sources().isEmpty();
-            return stream.isRestored()
+            return stream.awaitsRestore()
                     || !restoredStreams.isEmpty() && (isMirrorOrSource || restoredStreams.contains(identity(stream)));
         }
 

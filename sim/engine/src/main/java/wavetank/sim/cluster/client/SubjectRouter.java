@@ -150,7 +150,7 @@ public final class SubjectRouter {
 
     /** Returns the account of the inbox, or an empty string if its client has disconnected. */
     private String accountOf(Inbox inbox) {
-        if (inbox.isSubject()) {
+        if (inbox.hasSubject()) {
             return accounts.get((int) inbox.client());
         }
         SimClient client = clients.find(inbox.client());
@@ -215,7 +215,7 @@ public final class SubjectRouter {
         if (to.isNone() || servers.isDropped(ServiceMessageFilter.Kind.of(response), from, to.server())) {
             return;
         }
-        if (!to.isSubject()) {
+        if (!to.hasSubject()) {
             servers.send(
                     from, to.server(), ServerTransport.SMALL_MESSAGE_BYTES, () -> respondToClient(from, to, response));
         } else if (responseMappings.consume(to)) {
@@ -272,7 +272,7 @@ public final class SubjectRouter {
     /** Sends a consumer's message or a direct get result to an inbox, and returns whether it has a recipient. */
     public boolean deliver(int from, Inbox to, Delivery delivery) {
         observeDelivery(from, to, delivery);
-        if (to.isSubject()) {
+        if (to.hasSubject()) {
             String subject = delivery.isStatus() ? to.subject() : delivery.subject();
             byte[] body = delivery.payload().toBytes();
             return publishToInbox(
