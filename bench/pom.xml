@@ -50,7 +50,6 @@
       <!-- Discards MicroRaft's log output. -->
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-nop</artifactId>
-      <version>1.7.36</version>
       <scope>runtime</scope>
     </dependency>
   </dependencies>

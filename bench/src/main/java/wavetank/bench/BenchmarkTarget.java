@@ -51,10 +51,13 @@ record BenchmarkTarget(
 
     static final int SECONDS_PER_MINUTE = 60;
 
-    /** Target in simulated hours per second for 10,000 quiesced groups. */
+    /**
+     * The minimum simulated hours per second of CPU time for 10,000 quiesced Raft groups, which are idle groups whose
+     * heartbeats are not simulated individually.
+     */
     private static final double IDLE_HOURS_PER_SECOND = 100;
 
-    /** Target in report rows per second. */
+    /** The minimum number of {@code nats} CLI report rows rendered per second. */
     private static final double REPORT_ROWS_PER_SECOND = 20_000;
 
     private static final double UNLIMITED = Double.POSITIVE_INFINITY;
@@ -66,10 +69,15 @@ record BenchmarkTarget(
     /** Group sizes for elections and leadership transfers. */
     private static final int[] GROUP_SIZES = {3, 5, 7};
 
-    /** Targets in millions of elections or leadership transfers per second, by group size. */
+    /**
+     * The minimum rates, in millions of elections or leadership transfers per second, in the order of
+     * {@link #GROUP_SIZES}.
+     */
     private static final double[] ELECTION_RATES = {0.8, 0.4, 0.25};
 
-    /** The minimum speed-up over MicroRaft in elections and leadership transfers, by group size. */
+    /**
+     * The minimum speed-ups over MicroRaft in elections and leadership transfers, in the order of {@link #GROUP_SIZES}.
+     */
     private static final double[] MICRO_RAFT_RATIOS = {4.3, 7.5, 11};
 
     /** Returns all targets in report order. */

@@ -10,15 +10,15 @@ import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.runner.RunnerException;
 
 /**
- * Runs the benchmark of each {@link BenchmarkTarget} and prints its rate, baseline and target. Rates are medians per
- * second of CPU time, or of wall time in rows marked "(wall)". Each baseline runs directly after its benchmark, so that
- * both see the same machine load.
- *
+ * Runs the benchmark of each {@link BenchmarkTarget} and prints its rate, baseline and target. Rates are median units
+ * of work per second of CPU time, or of wall time in rows marked "(wall)". Each baseline runs directly after its
+ * benchmark, so that both run under the same machine load.
  * <pre>
  * java -cp bench/target/benchmarks.jar wavetank.bench.Report [-quick | -busy] [FILTER...]
  * </pre>
  *
- * <p>Filters select the rows whose titles contain them. See {@link MeasurementPreset} for the flags.
+ * <p>If filters are given, only rows whose title contains one of them are measured. See {@link MeasurementPreset} for
+ * the flags.
  */
 public final class Report {
     private static final String ROW = "%-48s %12s %12s %8s  %-22s %10s  %s%n";

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Measures the median wall time from starting a command until its first report and until it exits.
- *
+ * Measures the median wall time from starting a command until it prints its first "JetStream Summary" report, and until
+ * it exits.
  * <pre>
  * java -cp bench/target/benchmarks.jar wavetank.bench.StartupTimer RUNS COMMAND...
  * </pre>

@@ -156,8 +156,9 @@ public final class DeterminismRules {
     }
 
     /**
-     * Returns whether the access targets a hash table. An access through {@code Map} or {@code Set} counts if the
-     * calling class creates any hash table of that kind, because the actual instance is unknown.
+     * Returns whether the access targets a hash table. The runtime type behind a {@code Map} or {@code Set} is unknown,
+     * so an access through one of these interfaces counts if the calling class creates any hash table that implements
+     * it.
      */
     private static boolean targetsHashTable(JavaAccess<?> access) {
         String owner = owner(access);
@@ -181,7 +182,8 @@ public final class DeterminismRules {
     }
 
     /**
-     * Detects {@code Set.of} and {@code Map.of} with several elements, whose iteration order differs between JVM runs.
+     * Returns whether the call creates an immutable {@code Set} or {@code Map} that may have several elements. The
+     * iteration order of such collections differs between JVM runs.
      */
     private static boolean createsImmutableTable(JavaAccess<?> call, String kind) {
         if (!owner(call).equals(kind) || parameters(call).isEmpty()) {

@@ -54,8 +54,8 @@ public final class PackageRules {
     }
 
     /**
-     * Returns the layer of a package: the package itself if it is not listed, or an empty string for third-party
-     * packages.
+     * Returns the longest layer name that matches a package. If none matches, returns the package name for a wavetank
+     * package and an empty string for a third-party package.
      */
     private static String layerOf(String packageName, SortedMap<String, List<String>> allowed) {
         String longestMatch = "";

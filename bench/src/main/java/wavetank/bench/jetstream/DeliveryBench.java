@@ -20,8 +20,8 @@ import wavetank.sim.cluster.client.ResponseListener;
 import wavetank.sim.cluster.client.SimClient;
 
 /**
- * Measures pulling and acknowledging a batch of messages through an R3 consumer. The messages are published in an
- * untimed setup step, so the score is wall time.
+ * Measures pulling and acknowledging a batch of messages through an R3 consumer. The score is wall time, because the
+ * CPU time of an iteration would include the setup step that publishes the messages.
  *
  * <p>Target: 30 µs per message for both batch sizes.
  */
@@ -60,7 +60,7 @@ public class DeliveryBench extends BenchmarkDefaults {
         }
         cluster.awaitResponses(expected);
         requests.forEach(client::cancelRequest);
-        cluster.advance(SECOND); // let the periodic sync run, so that unsynced data does not accumulate
+        cluster.advance(SECOND); // let the periodic fsync run, so that unsynced data does not accumulate
     }
 
     @Benchmark

@@ -20,8 +20,9 @@ import wavetank.core.meta.MetaState;
 import wavetank.core.meta.StreamAssignment;
 
 /**
- * Measures the meta state with equal numbers of R3 stream and consumer assignments. An operation either reassigns one
- * stream and its consumer or takes a snapshot.
+ * Measures updates and snapshots of {@link MetaState}, the JetStream meta group's state machine, when it holds equal
+ * numbers of R3 stream and consumer assignments. An operation either reassigns one stream and its consumer or takes a
+ * snapshot.
  *
  * <p>Target: one million reassignments and 500 snapshots per second with 10,000 assignments.
  */

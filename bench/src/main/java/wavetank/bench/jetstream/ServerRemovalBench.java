@@ -21,10 +21,11 @@ import wavetank.sim.cluster.SimServer;
 import wavetank.sim.cluster.client.SimClient;
 
 /**
- * Measures removing one of six servers, until each of its R3 streams has a replacement replica and a leader. The
- * removed server rejoins empty in an untimed setup step, so the score is wall time.
+ * Measures the time from removing one of six servers until each of its R3 streams has a replacement replica and a
+ * leader. The score is wall time, because the CPU time of an iteration would include the setup step in which the
+ * removed server rejoins with an empty disk.
  *
- * <p>Target: 1 ms per stream for both sizes.
+ * <p>Target: 1 ms per stream, with both 100 and 1,000 streams per server.
  */
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(NANOSECONDS)
@@ -32,7 +33,7 @@ public class ServerRemovalBench extends BenchmarkDefaults {
     private static final int LOADED_SERVERS = 5;
     private static final int REPLICAS = 3;
 
-    /** The number of stream replicas on each of the five loaded servers. */
+    /** The number of stream replicas on each of the five initial servers. The sixth server starts without streams. */
     @Param({"100", "1000"})
     public int streamsPerServer = 100;
 

@@ -6,11 +6,12 @@ import java.util.Arrays;
 import java.util.Locale;
 
 /**
- * Prints how the unit cost of JetStream operations changes when their size grows tenfold.
+ * Prints how the cost per unit of work of JetStream operations changes when a parameter, such as the number of streams,
+ * grows tenfold.
  *
- * <p>Both sizes alternate in one JVM, which cancels out JIT warm-up and machine load. The result is the median ratio of
- * thread CPU times. The parallel collector is recommended because it keeps related objects adjacent.
- *
+ * <p>Measurements of the small and the large size alternate in one JVM, which cancels out JIT warm-up and machine load.
+ * The result is the median ratio of thread CPU times. The parallel garbage collector is recommended because it keeps
+ * related objects adjacent in memory.
  * <pre>
  * java -Xms1g -Xmx1g -XX:+UseParallelGC -XX:+UseTransparentHugePages \
  * -cp bench/target/benchmarks.jar wavetank.bench.jetstream.TenfoldScalingReport

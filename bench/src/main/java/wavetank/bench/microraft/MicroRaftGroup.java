@@ -24,8 +24,8 @@ import wavetank.sim.net.Latency;
  * A group of MicroRaft nodes that runs on one thread in virtual time.
  *
  * <p>Links are FIFO and have wavetank's default latency. Applied operations are only counted, and nothing is persisted.
- * As in NATS, heartbeats are sent every second and time out after four. The periodic node report is reduced to one per
- * 1,000 s so that it does not slow MicroRaft down.
+ * As in NATS, the leader sends a heartbeat every second, and a follower times out after 4 s without one. MicroRaft's
+ * periodic node report is published only every 1,000 s so that it does not affect the measurement.
  */
 final class MicroRaftGroup {
     /** Matches NATS {@code hbInterval}. */

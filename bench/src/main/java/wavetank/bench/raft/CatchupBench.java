@@ -14,7 +14,8 @@ import wavetank.sim.cluster.RaftSimulationGroup;
  * Measures one complete catch-up per operation. A follower restarts with an empty disk, and the leader, which has no
  * snapshot, sends it a million 128-byte entries in bursts of 2 MiB.
  *
- * <p>Target: one operation per second, or 1 µs per entry including the follower's write and apply.
+ * <p>Target: one operation per second, or 1 µs per entry including the time that the follower takes to write and apply
+ * it.
  */
 public class CatchupBench extends BenchmarkDefaults {
     private static final int PAYLOAD_BYTES = 128;

@@ -11,9 +11,10 @@ import wavetank.sim.cluster.RaftSimulationGroup;
 /**
  * Measures one complete failover per operation. The leader is lost, the followers time out after 4 to 9 virtual
  * seconds, a new leader commits its first entry, and the old leader returns and catches up. This takes 24, 42 and 61
- * events with 3, 5 and 7 peers.
+ * simulation events with 3, 5 and 7 peers, respectively.
  *
- * <p>Target: 0.8, 0.4 and 0.25 million per second, with no allocation unless a process restarts.
+ * <p>Target: 0.8, 0.4 and 0.25 million failovers per second for these group sizes, with no allocation unless a server
+ * restarts.
  */
 public class ElectionBench extends BenchmarkDefaults {
     /** Keeps the log short, because a restart replays everything since the last snapshot. */

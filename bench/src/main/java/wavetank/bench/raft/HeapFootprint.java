@@ -71,7 +71,7 @@ public final class HeapFootprint {
     /**
      * Returns the mean bytes per group, by class.
      *
-     * @param quiesced whether the groups are quiesced
+     * @param quiesced whether the simulator skips the heartbeat events of the idle groups
      */
     private static Map<String, Double> bytesPerGroup(boolean quiesced) throws JMException {
         RaftSimulation simulation = RaftSimulations.newSimulation(SERVERS);
@@ -85,7 +85,13 @@ public final class HeapFootprint {
         simulation.runUntil(simulation.now() + RaftSimulations.QUIESCE_TIME);
     }
 
-    /** Returns the bytes retained per proposed operation, excluding the operation itself, which is shared. */
+    /**
+     * Returns the heap bytes retained per proposed operation. All proposals share one {@code Operation} object, so its
+     * size is not included.
+     *
+     * @param inFlight the number of batches proposed before waiting for them to be applied
+     * @param batch the number of operations per batch
+     */
     private static double bytesPerOperation(int peers, int inFlight, int batch) throws JMException {
         RaftSimulation simulation = new RaftSimulation(
                 RaftSimulation.Spec.of(RaftSimulations.SEED, peers).withSnapshotInterval(Integer.MAX_VALUE));

@@ -12,10 +12,10 @@ import wavetank.bench.support.RaftSimulations;
 import wavetank.core.raft.RaftView;
 
 /**
- * Measures the time from losing the leader until a new leader is announced. The old leader returns in an untimed setup
- * step, so the score is wall time and the CPU time profiler does not apply.
+ * Measures the time from losing the leader until a new leader is announced. The score is wall time, because the CPU
+ * time of an iteration would include the setup step in which the old leader rejoins.
  *
- * <p>Target: 0.8, 0.4 and 0.25 million per second with 3, 5 and 7 peers.
+ * <p>Target: 0.8, 0.4 and 0.25 million elections per second with 3, 5 and 7 peers, respectively.
  */
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(NANOSECONDS)

@@ -16,8 +16,8 @@ import wavetank.sim.cluster.RaftSimulationGroup;
  * Measures one replicated entry per operation: from the proposal until every member has applied it, including the
  * heartbeat with which NATS announces the commit.
  *
- * <p>Target: 2 and 1 million single entries per second with 3 and 5 peers, 25 and 12 million in batches of 64, and no
- * allocation.
+ * <p>Target: with 3 peers, 2 million entries per second when proposed singly and 25 million in batches of 64; with 5
+ * peers, 1 million and 12 million. Neither case may allocate.
  */
 public class ReplicationBench extends BenchmarkDefaults {
     private static final int BATCH = 64;
@@ -54,7 +54,7 @@ public class ReplicationBench extends BenchmarkDefaults {
         return replicate(operations);
     }
 
-    /** Keeps one append entry of 64 entries in flight at a time. */
+    /** Keeps one AppendEntries message with 64 entries in flight at a time. */
     @Benchmark
     @OperationsPerInvocation(BATCH)
     public long batch64() {

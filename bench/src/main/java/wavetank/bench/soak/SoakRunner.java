@@ -12,15 +12,15 @@ import wavetank.sim.serve.ServedCluster;
 import wavetank.sim.serve.SessionRecording;
 
 /**
- * Soak test of a {@link ServedCluster}. Well-behaved and misbehaving clients run while servers are killed, stopped,
- * paused and isolated. It prints the live heap and the slowest control command ten times, and fails if the heap keeps
- * growing.
- *
+ * Soak test of a {@link ServedCluster}, a simulated cluster that accepts real TCP clients. Well-behaved and misbehaving
+ * clients run while servers are killed, stopped, paused and isolated. At ten evenly spaced times, it prints the live
+ * heap size and the duration of the slowest control command, such as {@code kill}. It fails if the heap keeps growing.
  * <pre>
  * java -cp bench/target/benchmarks.jar wavetank.bench.soak.SoakRunner SECONDS CLIENTS SPEED SEED [replay]
  * </pre>
  *
- * <p>With {@code replay}, it also records the session in memory and fails if the replay differs.
+ * <p>With {@code replay}, it also records the session in memory, replays it and fails if the replay differs from the
+ * recording.
  */
 public final class SoakRunner {
     private static final int REPORT_COUNT = 10;

@@ -15,7 +15,10 @@ public final class RaftSimulations {
     /** The limit for every wait, in virtual µs. Reaching it indicates a bug in the benchmark. */
     private static final long TIMEOUT = 10 * MINUTE;
 
-    /** The time after an election by which an idle group is quiesced, in virtual µs. */
+    /**
+     * The time that an idle group needs after an election to become quiesced, in virtual µs. The simulator skips the
+     * heartbeat events of a quiesced group.
+     */
     public static final long QUIESCE_TIME = MINUTE;
 
     private static final int MAX_IN_FLIGHT = 512;
@@ -36,7 +39,7 @@ public final class RaftSimulations {
         return groups;
     }
 
-    /** Returns the peer set of servers 0 to {@code peers - 1}. */
+    /** Returns the bit mask of servers 0 to {@code peers - 1}. */
     public static long firstServers(int peers) {
         return (1L << peers) - 1;
     }
@@ -75,7 +78,7 @@ public final class RaftSimulations {
         awaitApplied(simulation, group, applied + peers);
     }
 
-    /** Runs until the number of applied indexes, summed over the members, reaches {@code applied}. */
+    /** Runs until the number of applied log entries, summed over the members, reaches {@code applied}. */
     public static void awaitApplied(RaftSimulation simulation, RaftSimulationGroup group, long applied) {
         long limit = simulation.now() + TIMEOUT;
         while (group.applied() < applied) {
@@ -91,7 +94,7 @@ public final class RaftSimulations {
         }
     }
 
-    /** Runs until the server has applied as much as the leader. */
+    /** Runs until the server has applied as many log entries as the leader. */
     public static void awaitAppliedBy(RaftSimulation simulation, RaftSimulationGroup group, int server) {
         long limit = simulation.now() + TIMEOUT;
         while (group.applied(server) < group.applied(group.leader())) {

@@ -13,8 +13,9 @@ import wavetank.core.api.stream.StreamState;
 /**
  * A JetStream advisory or system event that a server publishes without a request.
  *
- * <p>The {@code account} component is set only in the copy sent to the system account and is empty otherwise. Replica
- * lists include the publishing server.
+ * <p>Some advisories are published both to the affected account and to the system account. Their {@code account}
+ * component is set only in the system account's copy and is empty otherwise. Replica lists include the publishing
+ * server.
  */
 public sealed interface Advisory {
     /** Returns the subject on which this advisory is published. */
@@ -61,7 +62,10 @@ public sealed interface Advisory {
         }
     }
 
-    /** Abandonment of an atomic batch. {@code reason} is {@code incomplete}, {@code large} or {@code timeout}. */
+    /**
+     * Reports that the server abandoned an atomic publish batch. {@code reason} is {@code incomplete}, {@code large} or
+     * {@code timeout}.
+     */
     record BatchAbandoned(String account, String stream, String domain, String batch, String reason)
             implements Advisory {
         @Override
@@ -159,7 +163,10 @@ public sealed interface Advisory {
         }
     }
 
-    /** Pinning of a priority group to one client, whose pin id is {@code client}. */
+    /**
+     * Reports that a consumer's priority group was pinned to one client, which then receives all of the group's
+     * messages. {@code client} is the {@code Nats-Pin-Id} assigned to that client.
+     */
     record ConsumerPinned(String account, String stream, String consumer, String group, String client, String domain)
             implements Advisory {
         @Override
@@ -173,7 +180,10 @@ public sealed interface Advisory {
         }
     }
 
-    /** Removal of a pin. {@code reason} is {@code admin} or {@code timeout}. */
+    /**
+     * Reports that a consumer's priority group is no longer pinned to a client. {@code reason} is {@code admin} or
+     * {@code timeout}.
+     */
     record ConsumerUnpinned(String account, String stream, String consumer, String group, String reason, String domain)
             implements Advisory {
         @Override
@@ -349,7 +359,7 @@ public sealed interface Advisory {
         }
     }
 
-    /** A client disconnect. {@code sent} and {@code received} are counted from the server's side. */
+    /** A client disconnect. {@code sent} and {@code received} count the traffic from the server's point of view. */
     record ClientDisconnect(
             ServerInfo server, ClientInfo client, Instant stop, DataStats sent, DataStats received, String reason)
             implements Advisory {

@@ -11,7 +11,7 @@ public final class ApiErrors {
 
     public static final ApiError BAD_REQUEST = new ApiError(400, 10003, "bad request");
 
-    /** The responding server knows of no meta leader, or of no leader for the stream or consumer. */
+    /** The responding server does not know the current leader of the meta group, or of the stream or consumer. */
     public static final ApiError NOT_AVAILABLE = new ApiError(503, 10008, "JetStream system temporarily unavailable");
 
     public static final ApiError CLUSTERING_REQUIRED =

@@ -15,7 +15,10 @@ public sealed interface ApiRequest {
     /** A request without a body. */
     record Empty() implements ApiRequest {}
 
-    /** A body that could not be decoded. {@code error} is the text that follows {@code invalid JSON:}. */
+    /**
+     * A body that could not be decoded. {@code error} is the text that follows {@code invalid JSON:} in the error
+     * response.
+     */
     record Malformed(String error) implements ApiRequest {}
 
     /** A non-empty body sent to an endpoint that expects none. */
@@ -25,6 +28,7 @@ public sealed interface ApiRequest {
 
     record StreamUpdate(StreamConfig config, boolean pedantic) implements ApiRequest {}
 
+    /** The options of a stream info request. */
     record StreamDetails(int offset, boolean deletedDetails, String subjectsFilter) implements ApiRequest {}
 
     /** A request for a page of stream names or stream infos. An empty {@code subject} matches all streams. */
@@ -51,8 +55,10 @@ public sealed interface ApiRequest {
     }
 
     /**
-     * Options for getting several messages: a batch bounded by count and bytes (0 selects the server's byte limit), or
-     * the last message of each subject up to a sequence or time.
+     * Options for getting several messages in one request: either a batch limited by count and size, or the last
+     * message of each subject up to a sequence or time.
+     *
+     * @param maxBytes the size limit of the batch; 0 selects the server's default
      */
     record MultiGet(int batch, int maxBytes, List<String> lastForSubjects, long upToSeq, @Nullable Instant upToTime) {
         public static final MultiGet NONE = new MultiGet(0, 0, List.of(), 0, null);
@@ -89,6 +95,7 @@ public sealed interface ApiRequest {
     record ConsumerCreate(String stream, ConsumerConfig config, String action, boolean pedantic)
             implements ApiRequest {}
 
+    /** A request for a page of consumer names or consumer infos. */
     record ConsumerPage(int offset) implements ApiRequest {}
 
     /** A pull request for at most {@code batch} messages. It expires after {@code expiresNanos}; 0 means never. */
@@ -109,8 +116,8 @@ public sealed interface ApiRequest {
      * @param minPending deliver only while at least this many messages are undelivered; 0 disables the threshold
      * @param minAckPending deliver only while at least this many messages are unacknowledged; 0 disables the
      *     threshold
-     * @param id the client's pin id, or empty
-     * @param priority 0 is the highest priority
+     * @param id the {@code Nats-Pin-Id} that the client received when the group was pinned to it, or empty
+     * @param priority the request's priority, where 0 is the highest
      */
     record Priority(boolean isSpecified, String group, long minPending, long minAckPending, String id, int priority) {
         public static final Priority NONE = new Priority(false, "", 0, 0, "", 0);
@@ -129,6 +136,6 @@ public sealed interface ApiRequest {
 
     record Statsz(EventFilter filter) implements ApiRequest {}
 
-    /** A request to any other monitoring endpoint of the system account. */
+    /** A request to a monitoring endpoint of the system account other than {@code JSZ} and {@code STATSZ}. */
     record Monitor(MonitorOptions options, EventFilter filter) implements ApiRequest {}
 }

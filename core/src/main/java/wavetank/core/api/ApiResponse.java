@@ -80,8 +80,8 @@ public sealed interface ApiResponse {
     record Monitor(ServerInfo server, MonitorData data) implements ApiResponse {}
 
     /**
-     * The error response to a system request. {@code nullData} is set if the handler ran and failed, in which case the
-     * response has a null data field.
+     * The error response to a system account request. {@code nullData} is true if the JSON contains
+     * {@code "data":null}, which is the case when the request reached its handler and the handler failed.
      */
     record SystemError(ServerInfo server, boolean nullData, int code, String description) implements ApiResponse {}
 
@@ -106,14 +106,14 @@ public sealed interface ApiResponse {
     record PubFailed(String stream, ApiError error) implements PublishResponse {}
 
     /**
-     * A flow control acknowledgment for a fast batch: messages up to {@code seq} are stored, and the next
-     * acknowledgment follows after {@code messages} more.
+     * A flow control acknowledgment in fast batch publishing (non-atomic, high-throughput batches): messages up to
+     * {@code seq} are stored, and the next acknowledgment is sent after another {@code messages} messages.
      */
     record FlowAck(long seq, int messages) implements PublishResponse {}
 
-    /** A gap in a fast batch: message {@code seq} arrived instead of message {@code expected}. */
+    /** Reports a gap in fast batch publishing: message {@code seq} arrived instead of message {@code expected}. */
     record FlowGap(long expected, long seq) implements PublishResponse {}
 
-    /** The rejection of one message of a fast batch. */
+    /** The rejection of one message in fast batch publishing. */
     record FlowError(long seq, ApiError error) implements PublishResponse {}
 }

@@ -4,10 +4,10 @@ import org.jspecify.annotations.Nullable;
 import wavetank.core.api.common.Payload;
 
 /**
- * The reply address of a request.
+ * The reply address of a request: either a client connection or a subject in an account.
  *
  * @param server index of the server that the client is connected to; −1 if no response is expected
- * @param client client connection id or, for a subject inbox, the account's index
+ * @param client the client connection id, or the account's index if {@code subject} is set
  * @param request request number within the connection
  * @param subject reply subject; empty if the response goes directly to the client
  * @param audit the request to record in the audit advisory, or null if the response is not audited

@@ -15,7 +15,10 @@ public interface Outbox {
     /** Returns whether any subscription in the account matches the subject. */
     boolean hasInterest(String account, String subject);
 
-    /** Returns whether the cluster has gateways, across which interest propagates with a delay. */
+    /**
+     * Returns whether the cluster has gateways to other clusters. Subscription interest propagates across gateways with
+     * a delay.
+     */
     boolean hasGateways();
 
     /** Returns whether the inbox's client is still connected and its server is reachable from this one. */
@@ -24,7 +27,10 @@ public interface Outbox {
     /** Publishes an advisory to the account's subscribers. */
     void publish(String account, Advisory.Event event);
 
-    /** Publishes a server-generated message to the account's subscribers, including its streams. */
+    /**
+     * Publishes a server-generated message to the account's subscribers and to any of its streams that match the
+     * subject.
+     */
     void publish(String account, String subject, Headers headers, Payload payload);
 
     /** Returns an inbox that addresses the account's subscribers on the subject. */

@@ -13,7 +13,10 @@ public interface BackupFormat {
 
     /** An incremental decoder for one backup. */
     interface Reader {
-        /** Consumes the next bytes. Returns the error text if no more input is accepted, or an empty string. */
+        /**
+         * Consumes the next bytes. Returns an empty string on success, or the error text if decoding has failed and no
+         * more input is accepted.
+         */
         String accept(byte[] bytes);
 
         /** Ends the input and returns the result. */

@@ -12,9 +12,10 @@ import wavetank.core.api.common.Payload;
 import wavetank.core.api.consumer.Delivery;
 
 /**
- * The transfer of a backup to a client in chunks, with a limit on the number of unacknowledged chunks (NATS
- * {@code streamSnapshot}). An empty message ends the transfer. It has status 204 if any chunk required an
- * acknowledgment, or 408 if the client unsubscribed or stopped acknowledging.
+ * Sends a stream backup to a client in chunks, with a limit on the number of unacknowledged chunks (NATS
+ * {@code streamSnapshot}). An empty message ends the transfer. After a successful transfer, this message has status
+ * 204, or no status if the backup was smaller than one chunk. It has status 408 if the client unsubscribed or stopped
+ * acknowledging.
  */
 public final class BackupSender {
     /** The chunk size and the limit on unacknowledged data, in bytes; 0 selects the server default. */
@@ -41,7 +42,10 @@ public final class BackupSender {
     /** Time in virtual µs that the client has to subscribe after the response to its backup request. */
     private static final long INTEREST_TIMEOUT = 2 * SECOND;
 
-    /** NATS {@code defaultSnapshotAckTimeout}. */
+    /**
+     * Time in virtual µs to wait for an acknowledgment before the transfer is aborted (NATS
+     * {@code defaultSnapshotAckTimeout}).
+     */
     private static final long ACK_TIMEOUT = 5 * SECOND;
 
     private final ServerContext env;

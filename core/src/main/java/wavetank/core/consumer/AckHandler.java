@@ -6,15 +6,18 @@ import wavetank.core.api.Inbox;
 import wavetank.core.api.Outbox;
 
 /**
- * Handler for client acknowledgments (NATS {@code processAck}). If an acknowledgment has a reply subject, the handler
- * sends a confirmation to it.
+ * Processes client acknowledgments (NATS {@code processAck}). If an acknowledgment has a reply subject, a confirmation
+ * is sent to that subject.
  */
 final class AckHandler {
     private final ConsumerNode node;
     private final PendingMessages pending;
     private final Outbox outbox;
 
-    /** Reply subjects to confirm once the acknowledgment commits, by stream sequence; never iterated. */
+    /**
+     * The reply subjects that receive a confirmation once their acknowledgment commits, by stream sequence. The map is
+     * never iterated, so its hash order cannot affect determinism.
+     */
     private final Long2ObjectOpenHashMap<Inbox> awaitingCommit = new Long2ObjectOpenHashMap<>(1);
 
     AckHandler(ConsumerNode node, PendingMessages pending, Outbox outbox) {
@@ -24,8 +27,8 @@ final class AckHandler {
     }
 
     /**
-     * Handles an acknowledgment and confirms it to {@code reply}. Returns whether more messages may have become
-     * deliverable.
+     * Handles an acknowledgment and sends a confirmation to {@code reply}. Returns whether more messages may have
+     * become deliverable.
      */
     boolean handle(Acknowledgment ack, Inbox reply, long now) {
         boolean wasFull = pending.isFull();

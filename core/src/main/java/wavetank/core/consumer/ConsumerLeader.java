@@ -273,15 +273,16 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
     }
 
     /**
-     * Returns whether a delivery must commit before it is sent. Without that, a new leader might not know to expect its
-     * acknowledgment.
+     * Returns whether the Raft entry that records a delivery must commit before the message is sent. Otherwise, a new
+     * leader could be unaware that the message awaits an acknowledgment.
      */
     private boolean requiresQuorum() {
         return node.isReplicated() && config.ackPolicy() != AckPolicy.NONE && !config.flowControl();
     }
 
     private void send(UncommittedDeliveries.Message message) {
-        // With gateways, a pull delivery counts as delivered even if no subscriber is known.
+        // Interest propagates across gateways with a delay, so a pull delivery then counts as delivered even if no
+        // subscriber is known.
         boolean isDelivered = env.outbox().deliver(message.to(), message.delivery())
                 || config.isPull() && env.outbox().hasGateways();
         if (!isDelivered) {
@@ -296,7 +297,7 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
         }
     }
 
-    /** Sends a message whose delivery has been committed. */
+    /** Sends a message once the Raft entry that records its delivery has committed. */
     void onDeliveryCommitted(long streamSeq) {
         UncommittedDeliveries.Message message = uncommitted.release(streamSeq);
         if (message != null) {
@@ -315,7 +316,7 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
 
     // ---- client requests
 
-    /** Handles a pull request. An invalid request does not count as activity. */
+    /** Handles a pull request. An invalid request does not reset the inactivity timer. */
     void onNext(ApiRequest.Next request, Inbox reply) {
         if (pulls.rejectIfInvalid(request, reply)) {
             return;
@@ -331,7 +332,7 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
         return pulls;
     }
 
-    /** Handles an acknowledgment and confirms it to {@code reply}, if set. */
+    /** Handles an acknowledgment and sends a confirmation to {@code reply}, if set. */
     void onAck(Acknowledgment ack, Inbox reply) {
         inactivity.recordActivity(env.now());
         boolean mayUnblock = acks.handle(ack, reply, env.now());
@@ -365,7 +366,7 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
         deliverAvailable();
     }
 
-    /** Schedules a check of the interest in the deliver subject. */
+    /** Schedules a check of whether the deliver subject has a subscriber. */
     private void onInterestChanged() {
         env.scheduler().schedule(0, () -> {
             PushTarget target = push;
@@ -390,8 +391,8 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
     }
 
     /**
-     * Handles a purge. {@code isSingleMatch} is set if it removed exactly one message and that message matches the
-     * consumer's filters, in which case it is treated as an individual delete.
+     * Handles a purge. {@code isSingleMatch} is true if the purge removed exactly one message and that message matches
+     * the consumer's filters. Such a purge is treated as the deletion of that message.
      */
     void onPurged(String filter, PurgeResult purged, boolean isSingleMatch, ConsumerState state) {
         StoredMessage removedMessage = isSingleMatch ? purged.singleMessage() : null;
@@ -464,7 +465,7 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
         deliverAvailable();
     }
 
-    /** Returns the inactive threshold in µs. Pull consumers get 100 ms to 1 s of jitter added. */
+    /** Returns the inactive threshold in µs. For a pull consumer, it includes a random jitter of 100 ms to 1 s. */
     private long inactiveThreshold() {
         long threshold = config.inactiveThresholdNanos() / NANOS_PER_MICRO;
         if (threshold == 0 || !config.isPull()) {
@@ -503,8 +504,8 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
     }
 
     /**
-     * Returns the delivered sequences as the leader sees them. Consumer info reports these until the start sequence has
-     * been committed.
+     * Returns the leader's last delivered consumer and stream sequences, which may be ahead of the replicated state.
+     * Consumer info reports these until the start sequence has been committed.
      */
     SequenceInfo position() {
         return new SequenceInfo(lastConsumerSeq(), lastStreamSeq(), ApiTime.ZERO);
@@ -525,7 +526,10 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
         return pending.lastStreamSeq();
     }
 
-    /** Reloads the replicated state after a reset. The next call to {@link #deliverAvailable} delivers from there. */
+    /**
+     * Reloads the replicated state after a reset. The next call to {@link #deliverAvailable} delivers from the new
+     * start sequence.
+     */
     void onResetCommitted(ConsumerState state) {
         pending.restore(state, env.now());
     }

@@ -28,10 +28,13 @@ public interface ConsumerListener {
     /** Called when the consumer is paused or resumed. {@code until} is the pause deadline. */
     void onPauseChanged(ConsumerNode consumer, boolean isPaused, Instant until);
 
-    /** Called when a client of the priority group is pinned. */
+    /** Called when the priority group is pinned to a client, which then receives all of the group's messages. */
     void onPinned(ConsumerNode consumer, String group, String client);
 
-    /** Called when the pin is removed. {@code reason} is {@code admin} or {@code timeout}. */
+    /**
+     * Called when the priority group is no longer pinned to a client. {@code reason} is {@code admin} or
+     * {@code timeout}.
+     */
     void onUnpinned(ConsumerNode consumer, String group, String reason);
 
     /** Called on the leader when a reset has been applied. */

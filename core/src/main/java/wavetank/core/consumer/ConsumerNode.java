@@ -105,8 +105,8 @@ public final class ConsumerNode implements StateMachine, PendingMessages.ChangeL
     // ---- lifecycle
 
     /**
-     * Attaches a Raft node. The leader of an unreplicated consumer keeps delivering and expects to win the first
-     * election.
+     * Attaches a Raft node. If this replica leads a previously unreplicated consumer, it continues to deliver, because
+     * it is expected to win the new group's first election.
      */
     public void attach(RaftMember newMember) {
         if (isReplicated()) {
@@ -127,8 +127,8 @@ public final class ConsumerNode implements StateMachine, PendingMessages.ChangeL
     }
 
     /**
-     * Makes the consumer start at sequence 1 regardless of its deliver policy. This reproduces nats-server, which
-     * persists no start sequence for a consumer that is configured with replicas but runs without them (NATS
+     * Makes the consumer start at sequence 1 regardless of its deliver policy. This reproduces nats-server, which does
+     * not persist the start sequence of a consumer that is configured with several replicas but runs unreplicated (NATS
      * {@code selectStartingSeqNo}, {@code readStoredState}; observed on a real server).
      */
     public void forceStartAtFirstSeq() {
@@ -156,8 +156,8 @@ public final class ConsumerNode implements StateMachine, PendingMessages.ChangeL
     }
 
     /**
-     * Ends all waiting pull requests with a 409 status. If {@code includePending} is set, the status includes their
-     * unfilled message and byte counts.
+     * Ends all waiting pull requests with a 409 status. If {@code includePending} is set, the status includes the
+     * number of messages and bytes that each request has yet to receive.
      */
     public void terminatePullRequests(String reason, boolean includePending) {
         ConsumerLeader leader = leaderState;
@@ -240,7 +240,10 @@ public final class ConsumerNode implements StateMachine, PendingMessages.ChangeL
                 : capturedInfo.withClusterAndConfig(cluster, reportedConfig);
     }
 
-    /** Discards the initial info when no create request is waiting for it. */
+    /**
+     * Discards the consumer info that was captured when this replica became the leader. Call this if no create request
+     * is waiting for it.
+     */
     public void clearInitialInfo() {
         initialInfo = null;
     }
@@ -300,7 +303,7 @@ public final class ConsumerNode implements StateMachine, PendingMessages.ChangeL
         }
     }
 
-    /** Handles an acknowledgment and confirms it to {@code reply}, if set. */
+    /** Handles an acknowledgment and sends a confirmation to {@code reply}, if set. */
     public void onAck(Acknowledgment ack, Inbox reply) {
         ConsumerLeader leader = leaderState;
         if (leader != null) {
@@ -454,7 +457,7 @@ public final class ConsumerNode implements StateMachine, PendingMessages.ChangeL
         listener.onUnpinned(this, group, reason);
     }
 
-    // ---- applying
+    // ---- applying committed entries
 
     @Override
     public void apply(long now, long index, EntryBatch entries) {

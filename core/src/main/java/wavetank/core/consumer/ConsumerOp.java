@@ -6,10 +6,10 @@ import wavetank.core.raft.log.Operation;
 /** An operation in a consumer's Raft log. Sizes are the byte counts of the nats-server encoding. */
 public sealed interface ConsumerOp extends Operation {
     /**
-     * The {@code count}-th delivery of a message. A count above the consumer's maximum stops redelivery.
+     * The {@code count}-th delivery of a message. A count above the consumer's {@code max_deliver} stops redelivery.
      *
-     * @param timeMicros the time from which a future leader measures the ack wait: when the message was stored,
-     *     unless the client has extended the wait
+     * @param timeMicros the start of the ack wait for a future leader. This is the time at which the message was
+     *     stored, unless the client has extended the wait.
      */
     record Delivered(long consumerSeq, long streamSeq, int count, long timeMicros) implements ConsumerOp {
         private static final int TIMESTAMP_BYTES = 9;
@@ -28,7 +28,7 @@ public sealed interface ConsumerOp extends Operation {
         }
     }
 
-    /** An advance of the next stream sequence to {@code nextSeq}. */
+    /** An operation that skips messages by advancing the next stream sequence to {@code nextSeq}. */
     record Skip(long nextSeq) implements ConsumerOp {
         @Override
         public int size() {

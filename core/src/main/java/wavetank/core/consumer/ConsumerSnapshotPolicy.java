@@ -18,7 +18,7 @@ final class ConsumerSnapshotPolicy {
     private static final long MAX_ENTRIES = 1_024;
     private static final long MAX_LOG_BYTES = 64 << 10;
 
-    /** Minimum time after a snapshot before log size triggers another. */
+    /** The minimum time after a snapshot before a large log can trigger another one, in virtual µs. */
     private static final long MIN_INTERVAL = 10 * SECOND;
 
     private final ServerContext env;

@@ -14,8 +14,9 @@ import wavetank.core.api.consumer.SequenceInfo;
 import wavetank.core.kernel.WallClock;
 
 /**
- * The replicated state of a consumer: delivered sequences, ack floors and pending messages (NATS
- * {@code consumerFileStore}, {@code consumerMemStore}).
+ * The replicated state of a consumer (NATS {@code consumerFileStore}, {@code consumerMemStore}): the last delivered
+ * sequences, the ack floors and the pending messages. An ack floor is the sequence up to which all messages are
+ * acknowledged.
  */
 public final class ConsumerState {
     /** A delivered message that is awaiting acknowledgment. Its ack wait started at {@code timeMicros}. */
@@ -81,7 +82,10 @@ public final class ConsumerState {
         flusher.afterChange(this, now);
     }
 
-    /** Reverts an unreplicated consumer to its state file after a process kill. Returns whether any change was lost. */
+    /**
+     * Reverts an unreplicated consumer to the state last written to its state file, after its process was killed.
+     * Returns whether any change was lost.
+     */
     public boolean onProcessKilled(long now) {
         ConsumerSnapshot persisted = flusher.stateAfterKill(now);
         if (persisted != null) {

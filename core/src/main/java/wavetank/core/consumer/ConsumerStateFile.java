@@ -11,10 +11,12 @@ import wavetank.core.kernel.Micros;
 import wavetank.core.raft.storage.FileCorruption;
 
 /**
- * A corrupted consumer state file (NATS {@code o.dat}), and the codec for that format.
+ * A consumer state file (NATS {@code o.dat}) with injected corruption. This class also encodes and decodes the file
+ * format.
  *
- * <p>The file has a two-byte header followed by varints: the ack floors, the delivered sequences, and the pending and
- * redelivered messages relative to the floors. It has no checksum, so most corruption goes undetected.
+ * <p>The file has a two-byte header followed by varints: the ack floors, the delivered sequences, and the sequences of
+ * the pending and redelivered messages as offsets from the ack floors. It has no checksum, so most corruption goes
+ * undetected.
  */
 public final class ConsumerStateFile {
     private static final byte MAGIC = 22;
@@ -52,7 +54,10 @@ public final class ConsumerStateFile {
         return encode(state, 0);
     }
 
-    /** Encodes a consumer state. {@code epoch} is the Unix time in seconds from which the state's timestamps count. */
+    /**
+     * Encodes a consumer state. {@code epoch} is the Unix time, in seconds, that corresponds to a timestamp of 0 in the
+     * state.
+     */
     public static byte[] encode(ConsumerSnapshot state, long epoch) {
         Writer file = new Writer();
         file.bytes.add(MAGIC);
@@ -84,8 +89,8 @@ public final class ConsumerStateFile {
     }
 
     /**
-     * Decodes a file, or returns null if it is unreadable. The resulting timestamps count from {@code epoch}, a Unix
-     * time in seconds.
+     * Decodes a file, or returns null if it is unreadable. The resulting timestamps are relative to {@code epoch}, a
+     * Unix time in seconds.
      */
     public static @Nullable ConsumerSnapshot decode(byte[] file, long epoch) {
         return new Reader(file, epoch).read();

@@ -18,7 +18,10 @@ final class ConsumerStateFlusher {
     /** Time of the next flush, or {@code NEVER} if there are no unflushed changes. */
     private long dueAt = NEVER;
 
-    /** Performs a flush that became due before the upcoming change. */
+    /**
+     * Writes the state if a flush is overdue. Called before each change, so that the flush does not include that
+     * change.
+     */
     void beforeChange(ConsumerState state, long now) {
         if (dueAt <= now) {
             write(state, dueAt);

@@ -1,11 +1,12 @@
 package wavetank.core.consumer;
 
 /**
- * The flow control window of a push consumer, which limits the bytes sent ahead of the client's responses and doubles
- * with each response (NATS {@code needFlowControl}, {@code processFlowControl}).
+ * The flow control window of a push consumer (NATS {@code needFlowControl}, {@code processFlowControl}). The window
+ * limits how many bytes can be sent before the client responds to a flow control request. Its size doubles with each
+ * response, up to a maximum.
  */
 final class FlowControl {
-    /** NATS {@code JsFlowControlMaxPending}. */
+    /** The maximum window size in bytes (NATS {@code JsFlowControlMaxPending}). */
     private static final int MAX_WINDOW = 32 << 20;
 
     private static final int INITIAL_WINDOW_DIVISOR = 16;
@@ -13,7 +14,9 @@ final class FlowControl {
     private int window = MAX_WINDOW / INITIAL_WINDOW_DIVISOR;
     private int outstandingBytes;
 
-    /** Bytes that a response to the outstanding request acknowledges. */
+    /**
+     * The number of sent bytes that count as received once the client responds to the outstanding flow control request.
+     */
     private int bytesCoveredByRequest;
 
     private String pendingReply = "";
@@ -29,8 +32,10 @@ final class FlowControl {
     }
 
     /**
-     * Accounts for a sent message and returns whether a flow control request is due. {@code isFull} is set if delivery
-     * is blocked until a response acknowledges messages.
+     * Accounts for a sent message and returns whether a flow control request is due.
+     *
+     * @param isFull whether delivery is blocked by {@code max_ack_pending} until a flow control response
+     *     acknowledges messages
      */
     boolean onSent(int size, boolean isFull) {
         outstandingBytes += size;

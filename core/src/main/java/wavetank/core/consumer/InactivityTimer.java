@@ -7,7 +7,7 @@ import static wavetank.core.kernel.Micros.NEVER;
  * virtual µs.
  */
 final class InactivityTimer {
-    /** The consumer activity that is queried when the deadline is reached. */
+    /** Reports whether the consumer is still in use. It is queried when the deadline is reached. */
     interface ActivitySource {
         /** Returns whether the consumer has a subscriber or a waiting pull request. */
         boolean isActive();

@@ -7,9 +7,9 @@ import wavetank.core.stream.store.MessageSearch;
 import wavetank.core.stream.store.StreamStore;
 
 /**
- * The count of messages that a consumer has not yet delivered (NATS {@code npc}). As in nats-server, it is updated from
- * notifications and can therefore drift from the store. Each {@code nextSeq} parameter is the first undelivered stream
- * sequence.
+ * The number of messages that a consumer has not yet delivered (NATS {@code npc}). As in nats-server, it is adjusted
+ * incrementally as messages are stored, delivered and removed, so it can drift from the true number in the store. Each
+ * {@code nextSeq} parameter is the first undelivered stream sequence.
  */
 final class NumPendingCounter {
     /** Value of {@link #count} that triggers a recount on the next read. */
@@ -77,8 +77,9 @@ final class NumPendingCounter {
     }
 
     /**
-     * Returns the count, capped at the number of stored messages and of remaining sequences, because new messages may
-     * have been counted twice (NATS {@code checkNumPending}).
+     * Returns the count, limited to the number of messages in the stream and to the number of sequences from
+     * {@code nextSeq} to the stream's end. The limits are needed because new messages may have been counted twice (NATS
+     * {@code checkNumPending}).
      */
     long getCapped(long nextSeq) {
         long last = store.lastSeq();

@@ -26,7 +26,10 @@ import wavetank.core.stream.store.StreamStore;
  * uncommitted operations. Times are in virtual µs.
  */
 final class PendingMessages {
-    /** Slack added to ack deadlines so that nearby ones expire together (NATS {@code ackWaitDelay}). */
+    /**
+     * Margin added to ack deadlines so that messages with similar deadlines expire in the same check (NATS
+     * {@code ackWaitDelay}).
+     */
     private static final long ACK_WAIT_SLACK = MILLISECOND;
 
     private static final long NAK_CHECK_DELAY = 10 * MILLISECOND;
@@ -90,8 +93,8 @@ final class PendingMessages {
     private final LongLinkedOpenHashSet redeliveryQueue = new LongLinkedOpenHashSet(1);
 
     /**
-     * The remaining initial sequences of the last-per-subject policy. Normal delivery then continues at
-     * {@link #resumeAt}.
+     * Stream sequences still to deliver under the last-per-subject policy: the last message of each subject when the
+     * consumer was created. Normal delivery then continues at {@link #resumeAt}.
      */
     private final List<Long> lastPerSubject = new ArrayList<>();
 
@@ -275,7 +278,7 @@ final class PendingMessages {
         return new NextMessage(message, 1);
     }
 
-    /** Puts back a message for which there was no recipient. */
+    /** Puts back a message returned by {@link #next} for which there was no recipient, so that it is returned again. */
     void requeue(NextMessage next) {
         long seq = next.message().seq();
         if (next.count() == 1 && seq == nextStreamSeq - 1) {
@@ -292,7 +295,8 @@ final class PendingMessages {
         long seq = next.message().seq();
         long consumerSeq = nextConsumerSeq++;
         boolean needsNoAck = config.ackPolicy() == AckPolicy.NONE;
-        // Move the floor before notifying the listener, because an interest stream queries it synchronously.
+        // Advance the ack floor before notifying the listener, because a stream with interest retention reads it during
+        // the callback.
         if (needsNoAck) {
             floorConsumer = consumerSeq;
             floorStream = seq;
@@ -444,9 +448,9 @@ final class PendingMessages {
     }
 
     /**
-     * Queues overdue messages for redelivery and drops those at the delivery limit. Does nothing if the consumer has no
-     * ack wait, which is the case with flow control acknowledgments and for a mirror that requests missed messages
-     * itself.
+     * Queues overdue messages for redelivery and drops those that have reached the delivery limit. Does nothing if the
+     * consumer has no ack wait. This applies to the flow control ack policy and to the consumer of a mirror, because
+     * the mirror itself requests any messages that it missed.
      */
     void checkPending(long now) {
         if (config.ackWaitNanos() == 0) {
@@ -572,7 +576,8 @@ final class PendingMessages {
 
     /**
      * Handles a purge of the given subjects (empty for all) and returns whether it affects this consumer. If the
-     * consumer also reads other subjects, pending messages above the floor stay pending until their redelivery.
+     * consumer also reads other subjects, purged messages above the ack floor may stay pending until they are due for
+     * redelivery.
      */
     boolean onPurged(String subjects) {
         boolean coversFilter =

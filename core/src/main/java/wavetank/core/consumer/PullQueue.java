@@ -11,8 +11,8 @@ import wavetank.core.api.consumer.ConsumerConfig;
 import wavetank.core.api.consumer.Delivery;
 
 /**
- * The queue of waiting pull requests. It selects the recipient of each message and sends status messages to requests
- * that end unfilled (NATS {@code waitQueue}, {@code nextWaiting}, {@code processWaiting}).
+ * The queue of waiting pull requests. It selects the recipient of each message and sends a status message to each
+ * request that ends before its batch is complete (NATS {@code waitQueue}, {@code nextWaiting}, {@code processWaiting}).
  */
 final class PullQueue {
     /**
@@ -32,7 +32,7 @@ final class PullQueue {
     static final int REQUEST_TIMEOUT = 408;
     private static final int WRONG_PIN = 423;
 
-    /** The queue's access to the consumer and its clients. */
+    /** Callbacks through which the queue accesses the consumer and its clients. */
     interface Callbacks {
         /** Returns whether the request's reply subject still has a subscriber. */
         boolean hasInterest(PullRequest request);
@@ -40,8 +40,8 @@ final class PullQueue {
         void send(Inbox to, Delivery status);
 
         /**
-         * Returns whether the request has uncommitted deliveries. If so, its timeout status is sent after the last of
-         * them.
+         * Defers the request's timeout status if any of its deliveries are not yet committed, and returns whether it
+         * did. The status is then sent after the last of those deliveries.
          */
         boolean deferCompletion(PullRequest request);
 
@@ -55,7 +55,10 @@ final class PullQueue {
         void clearPin();
     }
 
-    /** The consumer state against which requests are matched. {@code pin} is the current pin id, or empty. */
+    /**
+     * The consumer state against which requests are matched. {@code pending} is the number of undelivered messages,
+     * {@code ackPending} the number awaiting acknowledgment, and {@code pin} the current pin id, or empty.
+     */
     record DeliveryContext(long now, long pending, int ackPending, String pin) {}
 
     private enum Eligibility {
@@ -70,7 +73,7 @@ final class PullQueue {
     private String policy = "";
     private int maxWaiting;
 
-    /** Virtual time (µs) of the last sweep. */
+    /** Virtual time (µs) at which {@link #sweep} last checked the waiting requests. */
     private long sweptAt = -SECOND;
 
     PullQueue(StatusMessages statusMessages, Callbacks callbacks) {
@@ -89,8 +92,8 @@ final class PullQueue {
     }
 
     /**
-     * Returns the number of waiting requests that still have a subscriber. The others are not reported, even before
-     * they are removed.
+     * Returns the number of waiting requests whose reply subject still has a subscriber. Requests without one are not
+     * counted, even if they are still in the queue.
      */
     int numWaiting() {
         int count = 0;
@@ -108,7 +111,9 @@ final class PullQueue {
         return waiting.size() == maxWaiting;
     }
 
-    /** Returns whether a second has passed since the last sweep (NATS {@code lwqic}). */
+    /**
+     * Returns whether a second has passed since {@link #sweep} last checked the waiting requests (NATS {@code lwqic}).
+     */
     boolean isSweepDue(long now) {
         return now - sweptAt >= SECOND;
     }
@@ -141,8 +146,8 @@ final class PullQueue {
     }
 
     /**
-     * Selects the request that receives a message of the given size and charges the message to it. Returns null if no
-     * request is eligible.
+     * Selects the request that receives a message of the given size and deducts the message from its remaining message
+     * and byte counts. Returns null if no request is eligible.
      */
     @Nullable
     PullRequest next(int bytes, DeliveryContext context) {
@@ -220,8 +225,8 @@ final class PullQueue {
     }
 
     /**
-     * Charges a message to the first request. If the request is still unfilled, it moves behind the other requests of
-     * its priority.
+     * Deducts a message from the first request's remaining message and byte counts. If the request needs more messages,
+     * it moves behind the other requests of the same priority.
      */
     private PullRequest assign(PullRequest first, int bytes) {
         if (first.remainingBytes > 0) {
@@ -267,8 +272,8 @@ final class PullQueue {
     }
 
     /**
-     * Ends an expired or no-wait request. A no-wait request with an expiry stays queued until it has received a
-     * message.
+     * Ends an expired or no-wait request. A no-wait request that has an expiry time stays queued until it has received
+     * a message or expires.
      */
     private void completeOrExpire(PullRequest request, boolean isExpired) {
         if (callbacks.deferCompletion(request)) {
@@ -294,7 +299,11 @@ final class PullQueue {
         callbacks.onRemoved(request);
     }
 
-    /** Ends all requests with a 409 status, or silently if {@code text} is empty. */
+    /**
+     * Ends all requests with a 409 status, or without a status if {@code text} is empty.
+     *
+     * @param includePending whether the status reports each request's remaining message and byte counts
+     */
     void terminateAll(String text, boolean includePending) {
         for (PullRequest request : List.copyOf(waiting)) {
             if (!text.isEmpty()) {

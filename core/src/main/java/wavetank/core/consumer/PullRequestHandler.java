@@ -17,8 +17,8 @@ import wavetank.core.api.consumer.Delivery;
  */
 final class PullRequestHandler implements PullQueue.Callbacks {
     /**
-     * Time during which a new request is assumed to have a subscriber, because interest may not have crossed a gateway
-     * yet (NATS {@code defaultGatewayRecentSubExpiration}).
+     * Time during which a new request is assumed to have a subscriber, because the subscription may not have propagated
+     * across a gateway yet (NATS {@code defaultGatewayRecentSubExpiration}).
      */
     private static final long GATEWAY_INTEREST_GRACE = 2 * SECOND;
 
@@ -112,7 +112,10 @@ final class PullRequestHandler implements PullQueue.Callbacks {
                 bytes, new PullQueue.DeliveryContext(env.now(), pending.numPending() + 1, pending.size(), pin.id()));
     }
 
-    /** Updates a request after it has received a message. */
+    /**
+     * Restarts the heartbeat interval of a request that has received a message. Sends a 409 status if its batch is
+     * complete but its byte limit is not reached.
+     */
     void onServed(PullRequest request) {
         request.resetHeartbeat(env.now());
         if (request.remaining <= 0 && request.remainingBytes > 0) {
@@ -130,7 +133,7 @@ final class PullRequestHandler implements PullQueue.Callbacks {
 
     /**
      * Sends due heartbeats and timeouts. The leader calls this before delivering more messages, so that heartbeats
-     * report the position before those deliveries.
+     * report the last delivered sequences as they were before those deliveries.
      */
     void checkDeadlines() {
         if (queue.deadline() <= env.now()) {

@@ -12,8 +12,9 @@ import wavetank.core.kernel.NameHash;
 import wavetank.core.kernel.RandomStream;
 
 /**
- * The deliver subject of a push consumer, with its interest, heartbeat and flow control state. Interest requires a
- * subscription on exactly that subject, in the deliver group if one is set (NATS {@code updateDeliveryInterest}).
+ * The deliver subject of a push consumer, with its heartbeat and flow control state and whether it has interest. It has
+ * interest if there is a subscription on exactly that subject, in the deliver group if one is set (NATS
+ * {@code updateDeliveryInterest}).
  */
 final class PushTarget {
     private static final int FLOW_ID_LENGTH = 4;
@@ -84,8 +85,9 @@ final class PushTarget {
     }
 
     /**
-     * Accounts for a sent message and sends a flow control request if one is due. {@code isFull} forces a request,
-     * because delivery is blocked until the client responds.
+     * Records a sent message and sends a flow control request if one is due. {@code isFull} means that a consumer with
+     * the flow control ack policy has reached its max ack pending limit. This forces a request, because delivery is
+     * blocked until the client responds.
      */
     void onSent(int size, boolean isFull, long now) {
         resetHeartbeat(now);

@@ -7,7 +7,7 @@ import wavetank.core.api.consumer.Delivery;
  * errors.
  */
 final class StatusMessages {
-    /** The consumer's delivered sequences, which heartbeats report. */
+    /** The consumer's last delivered consumer and stream sequences, which heartbeats report. */
     interface Position {
         long lastConsumerSeq();
 
@@ -30,7 +30,10 @@ final class StatusMessages {
         return Delivery.status(stream, consumer, code, text);
     }
 
-    /** Creates the final status of a pull request, with its unfilled message and byte counts. */
+    /**
+     * Creates the final status of a pull request, with the number of messages and bytes that were requested but not
+     * delivered.
+     */
     Delivery statusWithPending(int code, String text, int messages, int bytes) {
         return status(code, text)
                 .withHeader("Nats-Pending-Messages", Integer.toString(messages))

@@ -8,8 +8,8 @@ import wavetank.core.api.Inbox;
 import wavetank.core.api.consumer.Delivery;
 
 /**
- * Deliveries that are held until they commit, and the final status of pull requests that ended in the meantime (NATS
- * {@code pendingDeliveries}, {@code waitingDeliveries}).
+ * Holds back deliveries until the consumer's Raft group has committed them, along with the final status of pull
+ * requests that ended in the meantime (NATS {@code pendingDeliveries}, {@code waitingDeliveries}).
  */
 final class UncommittedDeliveries {
     /** A delivery and its recipient. */
@@ -23,7 +23,9 @@ final class UncommittedDeliveries {
 
     private final Map<Long, Message> messages = new TreeMap<>();
 
-    /** Requests with held deliveries, by reply inbox; never iterated. */
+    /**
+     * Requests with held deliveries, by reply inbox. The map is never iterated, so its order cannot affect determinism.
+     */
     private final Object2ObjectOpenHashMap<Inbox, Request> requests = new Object2ObjectOpenHashMap<>(1);
 
     void add(Message message) {

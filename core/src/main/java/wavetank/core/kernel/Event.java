@@ -5,9 +5,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * An element of the simulator's event queue, linked intrusively through {@link #next}.
  *
- * <p>Events run in order of {@link #time}, {@link #schedulingOrder}, {@link #group} and insertion. The order between
- * groups therefore depends only on the events' fields, and an event that is inserted late still gets its original
- * position.
+ * <p>Events run in order of {@link #time}, {@link #schedulingOrder}, {@link #group} and insertion. The order of events
+ * from different groups therefore depends only on their fields, not on when they were inserted into the queue.
  */
 public abstract class Event {
     /** The group number of events that belong to no group. They run last among otherwise equal events. */
@@ -23,8 +22,9 @@ public abstract class Event {
     public long time;
 
     /**
-     * The virtual time (µs) at which the event was scheduled, minus a multiple of {@link #PRIORITY_BOOST} if it was
-     * deferred. Maintained by the event loop.
+     * The first tie-breaker among events with the same {@link #time}: the virtual time (µs) at which the event was
+     * scheduled. For an event that was held back and later released, a multiple of {@link #PRIORITY_BOOST} is
+     * subtracted, so that it runs first. Maintained by the event loop.
      */
     public long schedulingOrder;
 

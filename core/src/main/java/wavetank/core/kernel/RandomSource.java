@@ -1,8 +1,8 @@
 package wavetank.core.kernel;
 
 /**
- * A stateless random number generator. Each draw is a pure function of the seed, a {@link RandomStream} and three keys,
- * so its result does not depend on the number or order of other draws.
+ * A stateless random number generator. Each draw (generated value) is a pure function of the seed, a
+ * {@link RandomStream} and three keys, so it does not depend on the number or order of other draws.
  */
 public final class RandomSource {
     private static final long GAMMA = 0x9E3779B97F4A7C15L;

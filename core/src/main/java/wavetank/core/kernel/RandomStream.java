@@ -1,16 +1,21 @@
 package wavetank.core.kernel;
 
 /**
- * Identifies an independent stream of random numbers, so that adding a draw in one stream does not affect the others.
+ * Identifies an independent stream of random numbers, so that generating an additional number in one stream does not
+ * affect the others.
  *
- * <p>Each constant documents the keys of its draws. Changing an id or a key changes the outcome of existing seeds.
+ * <p>{@link RandomSource} computes each number from the seed, the stream and up to three keys, which each constant
+ * lists. Changing an id or a key changes the simulation results for existing seeds.
  */
 public enum RandomStream {
     /** Message latency. Keys: group, link, departure time. */
     LATENCY(1),
     /** Election timeout. Keys: group, peer, time at which the timer was set. */
     ELECTION_TIMEOUT(2),
-    /** Delay before a requested campaign. Keys: group, peer, time at which the timer was set. */
+    /**
+     * Delay before an election that was explicitly requested instead of caused by a timeout. Keys: group, peer, time at
+     * which the timer was set.
+     */
     CAMPAIGN(3),
     /** The target of a leadership transfer. Keys: group, peer, time. */
     STEP_DOWN_TARGET(4),
@@ -26,7 +31,10 @@ public enum RandomStream {
     TICKER(9),
     /** Client behavior. Keys: client, counter. */
     CLIENT(10),
-    /** Choices of selectors and of the nemesis. Key: counter. */
+    /**
+     * Random choices made by a scenario's target selectors and by the random fault injector (the nemesis). Key:
+     * counter.
+     */
     NEMESIS(11),
     /** The queue group member that receives a message. Keys: server, counter. */
     QUEUE(12),
@@ -39,7 +47,7 @@ public enum RandomStream {
     /** The remote server that a gateway connects to. Keys: local server, remote server. */
     GATEWAY(16);
 
-    /** Mixed into every draw. Must never be changed or reused. */
+    /** An input to the hash that generates every number of this stream. Must never be changed or reused. */
     final long id;
 
     RandomStream(long id) {

@@ -3,7 +3,10 @@ package wavetank.core.kernel;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 
-/** The simulated wall clock of one server: the run's epoch plus virtual time plus the server's skew. */
+/**
+ * The simulated wall clock of one server. It reads the epoch (the instant at which the run starts) plus the virtual
+ * time plus the server's clock skew.
+ */
 public final class WallClock {
     /** One century in seconds. */
     private static final long MAX_SECONDS = 100L * 365 * 24 * 3_600;

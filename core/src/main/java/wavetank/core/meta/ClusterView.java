@@ -8,8 +8,10 @@ import wavetank.core.raft.RaftView;
 
 /** The meta leader's view of the cluster, which is the input to its placement and assignment decisions. */
 public interface ClusterView {
+    /** Returns the state produced by the applied entries of the meta log. */
     MetaState applied();
 
+    /** Returns the tracker of assignment changes that are proposed but not yet applied. */
     InflightTracker inflight();
 
     /**

@@ -16,8 +16,7 @@ import wavetank.core.raft.log.StateSnapshot;
  * @param name the configured name, or a generated one for an unnamed ephemeral consumer
  * @param hasFilterOverlap whether its filter overlaps that of another consumer of the same work queue; the assigned
  *     servers check this more strictly than the meta leader
- * @param state the initial state if the consumer is restored from a backup; null otherwise and in all later
- *     assignments
+ * @param state the initial state if this assignment restores the consumer from a backup, otherwise null
  */
 public record ConsumerAssignment(
         ClientInfo client,

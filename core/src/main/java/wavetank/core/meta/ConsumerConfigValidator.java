@@ -297,9 +297,9 @@ final class ConsumerConfigValidator {
     }
 
     /**
-     * Returns whether the assigned servers would find that a work-queue consumer overlaps another. An existing consumer
-     * without filters overlaps everything, but an update that removes all filters passes (NATS
-     * {@code partitionUnique}).
+     * Returns whether the assigned servers would find that a work-queue consumer's filters overlap those of another
+     * consumer. An existing consumer without filters overlaps every filter, but a {@code config} without filters is
+     * never reported as overlapping (NATS {@code partitionUnique}).
      */
     static boolean overlapsSibling(ConsumerConfig config, String name, Iterable<ConsumerAssignment> others) {
         List<String> filters = config.filters();

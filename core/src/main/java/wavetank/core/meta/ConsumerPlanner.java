@@ -22,7 +22,7 @@ import wavetank.core.api.stream.StreamConfig;
 import wavetank.core.raft.RaftView;
 import wavetank.core.raft.log.StateSnapshot;
 
-/** Computes the meta entries that create, update or delete a consumer (NATS {@code jsClusteredConsumerRequest}). */
+/** Computes the meta log entries that create, update or delete a consumer (NATS {@code jsClusteredConsumerRequest}). */
 public final class ConsumerPlanner {
     private final ClusterView clusterView;
     private final GroupFactory groups;
@@ -185,7 +185,7 @@ public final class ConsumerPlanner {
         return singleEntry(new MetaEntry.AssignConsumer(next.withGroup(group)));
     }
 
-    /** Adds random peers of the stream after the current peers. */
+    /** Returns the group enlarged to {@code replicas} peers by appending randomly chosen peers of the stream. */
     private GroupAssignment scaledUp(GroupAssignment group, List<Integer> streamPeers, int replicas, int leader) {
         List<Integer> candidates = new ArrayList<>(streamPeers);
         groups.shuffle(candidates.subList(0, replicas));
@@ -240,7 +240,10 @@ public final class ConsumerPlanner {
         return new ApiResult.Ok<>(List.of(entry));
     }
 
-    /** Returns the configuration paused until the given time. The zero time resumes the consumer. */
+    /**
+     * Returns the configuration with the given pause deadline. Go's zero time removes the deadline, which resumes the
+     * consumer.
+     */
     public static ConsumerConfig withPauseUntil(ConsumerConfig config, Instant until) {
         ConsumerConfigBuilder builder = config.toBuilder().pauseUntil(ApiTime.isZero(until) ? null : until);
         return ConsumerDefaults.withRequiredLevel(builder.build());

@@ -8,14 +8,14 @@ import wavetank.core.raft.RaftView;
  * The servers assigned to a stream or consumer (NATS {@code raftGroup}).
  *
  * @param name group name such as {@code S-R3F-Mk2NmMLw}, which contains the replica count at creation
- * @param peers ordered peer list; during a move, the last peers are the target
+ * @param peers ordered peer list; during a move to other servers, the destination servers come last
  * @param cluster the cluster in which the group was placed
  * @param preferred the preferred first leader, or {@link RaftView#NO_PEER}
- * @param scaleUp whether new peers must receive state before they may campaign
- * @param leaving former peers that keep their replica until the group's log has removed them; used only by
- *     {@link ReplicaHandoff}
- * @param bootstrapPeer the former sole replica, which bootstraps the group on its own, or {@link RaftView#NO_PEER} if
- *     all peers bootstrap together; used only by {@link ReplicaHandoff}
+ * @param scaleUp whether new peers must receive state before they may start an election
+ * @param leaving former peers that keep their replica until the Raft group has committed their removal; used only
+ *     by {@link ReplicaHandoff}
+ * @param bootstrapPeer the former sole replica, which bootstraps the group on its own, or {@link RaftView#NO_PEER}
+ *     if all peers bootstrap together; used only by {@link ReplicaHandoff}
  */
 public record GroupAssignment(
         String name,
@@ -66,7 +66,7 @@ public record GroupAssignment(
         return peers.contains(server) || leaving.contains(server);
     }
 
-    /** Returns whether the asset has more than one replica, and therefore a Raft group. */
+    /** Returns whether the stream or consumer has more than one replica, and therefore a Raft group. */
     public boolean isReplicated() {
         return peers.size() + leaving.size() > 1;
     }
@@ -96,7 +96,10 @@ public record GroupAssignment(
         return new GroupAssignment(name, peers, storage, newCluster, preferred, scaleUp, leaving, bootstrapPeer);
     }
 
-    /** Returns whether the group's log has yet to complete a membership change (see {@link ReplicaHandoff}). */
+    /**
+     * Returns whether the Raft group has yet to commit a membership change that this assignment requires (see
+     * {@link ReplicaHandoff}).
+     */
     public boolean isInHandoff() {
         return !leaving.isEmpty() || bootstrapPeer != RaftView.NO_PEER;
     }

@@ -49,7 +49,10 @@ final class GroupFactory {
         return ApiResult.failed(ApiErrors.noPeers(error.description()));
     }
 
-    /** Selects the peers again to include the preferred leader, if that server is eligible. */
+    /**
+     * Returns the peers unchanged if they include the preferred leader or that server is not eligible. Otherwise,
+     * repeats the selection with that server included.
+     */
     private List<Integer> includePreferredLeader(StreamConfig config, String cluster, List<Integer> peers) {
         int preferred = clusterView.preferredLeader();
         if (preferred == RaftView.NO_PEER || peers.contains(preferred)) {
@@ -77,7 +80,10 @@ final class GroupFactory {
         return clusters;
     }
 
-    /** Selects peers for a stream, keeping the existing ones first (NATS {@code selectPeerGroup}). */
+    /**
+     * Selects peers for a stream, keeping the existing ones first (NATS {@code selectPeerGroup}). The parameters
+     * correspond to the components of {@link PlacementRequest}.
+     */
     PlacementResult select(
             StreamConfig config,
             String cluster,

@@ -14,7 +14,10 @@ import wavetank.core.api.subject.Subjects;
  * {@code inflightConsumers}). Lookups return the newest in-flight assignment, or else the applied one.
  */
 public final class InflightTracker {
-    /** The number of in-flight proposals for one asset, and the newest assignment, which is null for a deletion. */
+    /**
+     * The number of in-flight proposals for one stream or consumer, and the newest assignment, which is null for a
+     * deletion.
+     */
     private static final class PendingOps<A> {
         int proposalCount;
 

@@ -23,8 +23,8 @@ public final class MetaState {
         SortedMap<String, ConsumerAssignment> consumers = Collections.emptySortedMap();
 
         /**
-         * Bit set of the peers that are included in the per-peer counts, cached so that an update need not read the old
-         * assignment.
+         * Bit set of the peers whose stream counts currently include this stream, cached so that an update need not
+         * read the old assignment.
          */
         long peers;
 

@@ -7,8 +7,8 @@ import wavetank.core.raft.RaftMember;
 import wavetank.core.raft.RaftView;
 
 /**
- * Reassignment as nats-server performs it. An assignment takes effect as soon as a server applies it: a dropped peer
- * deletes its replica immediately, whether or not the remaining peers have the data.
+ * Changes the servers of a stream or consumer as nats-server does. An assignment takes effect as soon as a server
+ * applies it: a removed peer deletes its replica immediately, whether or not the remaining peers have the data.
  */
 public final class NatsReassignmentPolicy implements ReassignmentPolicy {
     /**

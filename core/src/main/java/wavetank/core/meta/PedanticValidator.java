@@ -52,7 +52,9 @@ final class PedanticValidator {
                 : null;
     }
 
-    /** Checks a stream that has subject delete markers. */
+    /**
+     * Returns an error if a stream with subject delete markers does not allow message TTLs and rollups, otherwise null.
+     */
     static @Nullable ApiError deleteMarkerError(StreamConfig config) {
         if (!config.allowMsgTtl()) {
             return ApiErrors.streamInvalidConfig("subject delete marker cannot be set if message TTLs are disabled");
@@ -62,7 +64,7 @@ final class PedanticValidator {
                 : ApiErrors.streamInvalidConfig("subject delete marker cannot be set if roll-ups are disabled");
     }
 
-    /** Checks a stream that allows scheduled messages. */
+    /** Returns an error if a stream that allows scheduled messages does not allow rollups, otherwise null. */
     static @Nullable ApiError scheduleError(StreamConfig config) {
         return config.allowRollup()
                 ? null

@@ -6,8 +6,8 @@ import wavetank.core.api.Inbox;
 import wavetank.core.raft.RaftView;
 
 /**
- * Computes the meta entries that remove a server from a stream and its consumers (NATS {@code removePeerFromStream},
- * {@code remapStreamAssignment}).
+ * Computes the meta log entries that remove a server from a stream and its consumers (NATS
+ * {@code removePeerFromStream}, {@code remapStreamAssignment}).
  */
 public final class PeerRemover {
     /** The entries to propose, and whether a replacement peer was found. */

@@ -7,7 +7,7 @@ import wavetank.core.raft.RaftView;
 /**
  * The protocol by which a stream or consumer changes its servers. A server chooses one implementation when it starts:
  * {@link NatsReassignmentPolicy} reproduces nats-server, and {@link TextbookReassignmentPolicy} never deletes a replica
- * before the group's own log has removed it. Implementations are stateless.
+ * before the replica's Raft group has committed its removal. Implementations are stateless.
  */
 public interface ReassignmentPolicy {
     /**
@@ -29,26 +29,29 @@ public interface ReassignmentPolicy {
     /** Returns whether a stream's replica count may change while the stream is moving. */
     boolean allowsScalingDuringMove();
 
-    /** Returns whether the meta leader must apply more of its log before it plans further assignments. */
+    /** Returns whether the meta leader must apply more of its log before it computes further assignments. */
     boolean mustDeferPlanning(RaftView metaLeader);
 
     // ---- on every server
 
-    /** Returns the entry to apply to {@code state} in place of a committed one. */
+    /**
+     * Converts a committed entry into the entry that is actually applied to {@code state}. The two differ if the policy
+     * adjusts the assigned group.
+     */
     MetaEntry resolve(MetaState state, MetaEntry committed);
 
     /**
-     * Returns whether a server's assignments are recent enough for it to lead an unreplicated asset, which may have
-     * moved while the server was down.
+     * Returns whether a server's assignments are recent enough for it to lead a single-replica stream or consumer,
+     * which may have moved while the server was down.
      *
-     * @param meta the server's node of the meta group
+     * @param meta the server's Raft node in the meta group
      */
     boolean canTrustAssignments(RaftView meta);
 
     /** Prepares a Raft node that has just been started for {@code group}. */
     void onNodeStarted(RaftMember member, GroupAssignment group);
 
-    // ---- on the leader of a moving asset
+    // ---- on the leader of a stream or consumer that is being moved
 
     /** Prepares a stream leader to transfer leadership to one of the {@code target} peers. */
     void beforeLeadershipTransfer(RaftMember leader, List<Integer> target);

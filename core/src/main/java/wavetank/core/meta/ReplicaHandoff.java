@@ -6,16 +6,20 @@ import wavetank.core.api.Inbox;
 import wavetank.core.raft.RaftView;
 
 /**
- * Safe replica handoff for the {@code textbook} profile, in which a group changes its membership only through its own
- * log.
+ * Moves replicas between servers without data loss, for the {@code textbook} profile (standard Raft instead of NATS
+ * behavior). A Raft group changes its membership only by committing entries in its own log.
  *
  * <p>A peer that is dropped from an assignment keeps its replica until the group leader reports, with
- * {@link MetaEntry.CompleteHandoff}, that the log has removed it. A new peer always joins an existing group.
+ * {@link MetaEntry.CompleteHandoff}, that the group has committed the peer's removal. A new peer always joins an
+ * existing group.
  */
 final class ReplicaHandoff {
     private ReplicaHandoff() {}
 
-    /** Returns the entry to apply in place of a committed one, given the current state. */
+    /**
+     * Converts a committed entry into the entry that is actually applied, by adding the handoff state (leaving peers
+     * and bootstrap peer) that follows from the current assignment.
+     */
     static MetaEntry resolve(MetaState state, MetaEntry entry) {
         if (entry instanceof MetaEntry.AssignStream op) {
             return new MetaEntry.AssignStream(withHandoff(state, op.assignment()));
@@ -66,7 +70,8 @@ final class ReplicaHandoff {
     }
 
     /**
-     * Converts a completion into an assignment update. An outdated completion is returned unchanged and has no effect.
+     * Converts a {@code CompleteHandoff} entry into an assignment update. An outdated entry is returned unchanged and
+     * has no effect.
      */
     private static MetaEntry complete(MetaState state, MetaEntry.CompleteHandoff op) {
         StreamAssignment stream = state.stream(op.account(), op.stream());

@@ -19,7 +19,10 @@ import wavetank.core.api.subject.SubjectMapping;
 import wavetank.core.api.subject.SubjectTransform;
 import wavetank.core.api.subject.Subjects;
 
-/** Validates a stream's mirror, source, subject transform and republish settings (NATS {@code checkStreamCfg}). */
+/**
+ * Validates a stream's mirror, source, subject transform and republish settings (NATS {@code checkStreamCfg}). An
+ * upstream is a stream that is mirrored or sourced.
+ */
 final class SourceConfigValidator {
     /** Lookup of the streams in one account. */
     interface StreamLookup {
@@ -256,8 +259,8 @@ final class SourceConfigValidator {
     }
 
     /**
-     * Returns whether more than one transform satisfies the predicate. The transform being compared always matches
-     * itself.
+     * Returns whether more than one transform satisfies the predicate. Callers compare one of the transforms with the
+     * whole list, so one match is always that transform itself.
      */
     private static boolean hasMultipleMatches(List<SubjectTransform> transforms, Predicate<SubjectTransform> relation) {
         return transforms.stream().filter(relation).count() > 1;

@@ -155,8 +155,8 @@ final class StreamConfigValidator {
     }
 
     /**
-     * Checks that a counter stream always keeps the last message of each subject. It runs on the requested
-     * configuration and again after defaults are applied.
+     * Returns an error if a counter stream's settings could cause it to lose the last message of a subject, otherwise
+     * null. Called for the requested configuration and again after defaults are applied.
      */
     static @Nullable ApiError counterError(StreamConfig config) {
         if (!config.allowMsgCounter()) {
@@ -194,7 +194,10 @@ final class StreamConfigValidator {
         return pedantic ? PedanticValidator.scheduleError(config) : null;
     }
 
-    /** Checks that {@code discard_new_per_subject} comes with the discard-new policy and a per-subject limit. */
+    /**
+     * Returns an error if {@code discard_new_per_subject} is set without the discard-new policy and a per-subject
+     * limit, otherwise null.
+     */
     private static @Nullable ApiError discardError(StreamConfig config) {
         if (!config.discardNewPerSubject()) {
             return null;
@@ -261,7 +264,8 @@ final class StreamConfigValidator {
 
     /**
      * Returns whether this is what NATS calls an implicit republish: it maps {@code >} to {@code >}, and the stream's
-     * only subject has a transform. The transform's destination is then republished.
+     * only subject has a transform. The transform's destination subject then becomes both the source and the
+     * destination of the republish.
      */
     static boolean isImplicitRepublish(Republish republish, StreamConfig config) {
         SubjectTransform transform = config.subjectTransform();

@@ -16,7 +16,7 @@ import wavetank.core.placement.ServerView;
 import wavetank.core.raft.RaftView;
 
 /**
- * Computes the meta entries for an operator's stream move or its cancellation (NATS
+ * Computes the meta log entries that move a stream at an operator's request, or cancel such a move (NATS
  * {@code jsLeaderServerStreamMoveRequest}, {@code jsLeaderServerStreamCancelMoveRequest}).
  */
 public final class StreamMovePlanner {
@@ -33,7 +33,7 @@ public final class StreamMovePlanner {
     /**
      * Plans a move.
      *
-     * @param from the server to move off, or {@link RaftView#NO_PEER} if the request names none
+     * @param from the server from which the replica is moved, or {@link RaftView#NO_PEER} if the request names none
      */
     public ApiResult<List<MetaEntry>> move(
             String account, String stream, ApiRequest.StreamMove request, int from, Inbox reply) {

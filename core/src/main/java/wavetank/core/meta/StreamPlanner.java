@@ -22,7 +22,7 @@ import wavetank.core.api.stream.StreamSource;
 import wavetank.core.placement.PlacementResult;
 import wavetank.core.raft.RaftView;
 
-/** Computes the meta entries that create, update or delete a stream (NATS {@code jsClusteredStreamRequest}). */
+/** Computes the meta log entries that create, update or delete a stream (NATS {@code jsClusteredStreamRequest}). */
 public final class StreamPlanner {
 
     private final ClusterView clusterView;
@@ -181,7 +181,10 @@ public final class StreamPlanner {
         return current != null && next.numReplicas() < current.config().numReplicas();
     }
 
-    /** Validates and completes the configuration in an update request, without looking at the existing stream. */
+    /**
+     * Validates the configuration in an update request and applies defaults, without comparing it with the existing
+     * stream.
+     */
     public ApiResult<StreamConfig> validateUpdate(
             String account, ApiRequest.StreamUpdate request, AccountLimits limits) {
         return validateAndComplete(request.config(), request.pedantic(), account, limits);
@@ -306,8 +309,9 @@ public final class StreamPlanner {
     }
 
     /**
-     * Plans the assignment of a stream and its consumers to {@code peers}, whose last entries are the target. If there
-     * are no more peers than replicas, no migration follows.
+     * Plans the assignment of a stream and its consumers to {@code peers}. The last entries of that list, one per
+     * replica, are the destination of the move. If the list contains only those, the assignment is final and no peers
+     * remain to be removed.
      */
     ApiResult<List<MetaEntry>> planMove(StreamAssignment next, List<Integer> peers) {
         int replicas = next.config().numReplicas();
@@ -328,8 +332,9 @@ public final class StreamPlanner {
     }
 
     /**
-     * Returns a consumer's assignment for a stream move: its outgoing peers, followed by as many target peers as it has
-     * replicas, preferring those that it already uses. A cancelled move keeps only the target peers.
+     * Returns a consumer's assignment for a stream move. It lists the consumer's current peers that are not target
+     * peers, followed by one target peer per replica, preferring those that the consumer already uses. For a cancelled
+     * move, it lists only the target peers.
      */
     private ConsumerAssignment planMove(
             ConsumerAssignment consumer, StreamConfig stream, List<Integer> targetPeers, boolean isMoving) {

@@ -9,14 +9,16 @@ import wavetank.core.raft.RaftView;
 import wavetank.core.raft.log.EntryBatch;
 
 /**
- * Reassignment for the {@code textbook} profile. An assignment only states the desired peers. The group's leader adds
- * and removes them one at a time through its own log (Raft dissertation §4.1), and a dropped peer keeps its replica
- * until that is complete; see {@link ReplicaHandoff}.
+ * Changes the servers of a stream or consumer in the {@code textbook} profile (standard Raft). An assignment only
+ * states the desired peers. The group's leader adds and removes them one at a time by committing entries in the group's
+ * log (Raft dissertation §4.1), and a dropped peer keeps its replica until its removal has committed; see
+ * {@link ReplicaHandoff}.
  */
 public final class TextbookReassignmentPolicy implements ReassignmentPolicy {
     /**
-     * Plans a removal that is safe during a move. An outgoing peer needs no replacement, and a target peer is replaced
-     * within the target cluster. Without a replacement the group shrinks, unless it is moving or would become empty.
+     * Plans a peer removal that is safe even while the stream is moving. A peer that the stream is moving away from
+     * needs no replacement. Any other peer is replaced by a server in the target cluster. If there is no replacement,
+     * the group shrinks, unless it is moving or would become empty.
      */
     @Override
     public PeerRemoval removePeer(ClusterView clusterView, StreamAssignment stream, int peer) {
@@ -69,8 +71,8 @@ public final class TextbookReassignmentPolicy implements ReassignmentPolicy {
     }
 
     /**
-     * Returns true while the log has an unapplied {@link MetaEntry.CompleteHandoff}. Its effect is not tracked as in
-     * flight, so a plan made now would not account for it.
+     * Returns true while the meta log has an unapplied {@link MetaEntry.CompleteHandoff}. {@link InflightTracker} does
+     * not track such entries, so an assignment computed now would not account for it.
      */
     @Override
     public boolean mustDeferPlanning(RaftView metaLeader) {

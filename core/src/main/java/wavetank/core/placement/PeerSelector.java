@@ -48,7 +48,7 @@ public final class PeerSelector {
                 : new PlacementResult.Rejected(error);
     }
 
-    // Hand-written because composed comparators add several ms to JVM startup.
+    // These comparators are written out because Comparator.comparing chains add several ms to JVM startup.
 
     private static int compareByFreeSpace(ServerView a, ServerView b) {
         int order = Boolean.compare(a.offline(), b.offline());
@@ -61,7 +61,10 @@ public final class PeerSelector {
         return order == 0 ? Integer.compare(a.haStreams(), b.haStreams()) : order;
     }
 
-    /** Returns the unique tag prefix to enforce. A placement tag with that prefix disables the constraint. */
+    /**
+     * Returns the tag prefix for which every peer must have a different tag (NATS {@code unique_tag}), or an empty
+     * string if there is no such constraint. A placement tag with that prefix disables the constraint.
+     */
     private String effectiveUniqueTag() {
         for (String tag : request.tags()) {
             if (!request.uniqueTag().isEmpty() && stripNegation(tag).startsWith(request.uniqueTag())) {

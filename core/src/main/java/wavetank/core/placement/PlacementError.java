@@ -43,7 +43,10 @@ public final class PlacementError {
         rejections.addAll(other.rejections);
     }
 
-    /** Returns the description of error 10005. Tags are sorted, whereas nats-server lists them in random order. */
+    /**
+     * Returns the description for the "no suitable peers" API error (10005). Tags are sorted, whereas nats-server lists
+     * them in random order.
+     */
     public String description() {
         StringBuilder text = new StringBuilder("no suitable peers for placement");
         append(text, offline, ", peer offline");

@@ -5,7 +5,8 @@ import wavetank.core.kernel.Event;
 import wavetank.core.raft.log.EntryBatch;
 
 /**
- * A mutable, pooled message between the nodes of one group. It is valid only until the step that receives it returns.
+ * A mutable, pooled message between the Raft nodes of one group. It is valid only until the receiving node has finished
+ * handling it.
  *
  * <p>{@link #kind} determines which fields are used; the others keep their default values. {@link RaftMessage} is the
  * immutable, printable equivalent.
@@ -23,10 +24,10 @@ public class Message extends Event {
     /** Response to an append entry. Uses term, index and success. A non-zero inbox requests a catch-up. */
     public static final byte APPEND_RESPONSE = 3;
 
-    /** Uses term, and prevTerm and prevIndex for the candidate's last entry. */
+    /** Vote request. Uses term, plus prevTerm and prevIndex, which identify the candidate's last log entry. */
     public static final byte VOTE_REQUEST = 4;
 
-    /** Uses term, success (vote granted) and empty (the voter's log is empty). */
+    /** Response to a vote request. Uses term, success (vote granted) and empty (the voter's log is empty). */
     public static final byte VOTE_RESPONSE = 5;
 
     /** Proposal forwarded to the leader. Uses entries. */
@@ -58,7 +59,8 @@ public class Message extends Event {
     public @Nullable EntryBatch entries;
 
     /**
-     * Resets the payload fields. The sender sets kind and addresses on each use, and the queue owns the event fields.
+     * Resets the payload fields. The other fields need no reset: the sender sets {@code kind}, {@code to} and
+     * {@code from} on each use, and the event queue maintains the inherited fields.
      */
     public void clear() {
         success = false;

@@ -4,8 +4,8 @@ import wavetank.core.raft.log.EntryBatch;
 import wavetank.core.raft.storage.WriteKind;
 
 /**
- * Receives the outputs of a node (messages, disk writes and notifications) in the order in which they must take effect.
- * An implementation acts for the member whose node is currently being stepped.
+ * Receives the outputs of a Raft node (messages, disk writes and notifications) in the order in which they must take
+ * effect. Each call applies to the node that is currently handling an input.
  */
 public interface RaftEffects {
     /**
@@ -36,14 +36,21 @@ public interface RaftEffects {
     /** Sends an append response. A non-zero {@code inbox} requests a catch-up. */
     void appendResponse(int to, long term, long index, boolean success, long inbox);
 
-    /** Forwards to the announced leader. The message is dropped if there is none. */
+    /**
+     * Forwards the request to the node that has announced itself as the group's leader. The message is dropped if there
+     * is none.
+     */
     void forwardProposal(EntryBatch entries);
 
-    /** Forwards to the announced leader. The message is dropped if there is none. */
+    /**
+     * Forwards the request to the node that has announced itself as the group's leader. The message is dropped if there
+     * is none.
+     */
     void forwardRemovePeer(int peer);
 
     /**
-     * Called before a disk write. If the host crashes the process here, neither the write nor any later effect happens.
+     * Called before a disk write. If the simulator crashes the server during this call, neither the write nor any later
+     * effect happens.
      */
     default void beforeWrite(WriteKind kind) {}
 
@@ -68,13 +75,19 @@ public interface RaftEffects {
     /** Reports that the state machine must be restored from the node's snapshot at {@code index}. */
     void snapshotReceived(long index);
 
-    /** Reports that this node is now the leader and has processed all earlier entries, or that it is not the leader. */
+    /**
+     * Reports that this node is now the leader and has processed all entries from earlier terms, or that it is not the
+     * leader.
+     */
     void leadershipChanged(boolean leader, long term);
 
     /** Reports that a catch-up started to deliver data (true) or ended (false). */
     void catchupChanged(boolean active);
 
-    /** Reports that the node closed itself, for example after its removal as leader or after a write error. */
+    /**
+     * Reports that the node closed itself, for example after it was removed from the group while it was the leader, or
+     * after a write error.
+     */
     void closed();
 
     /** Emits a line that nats-server would write to its log. */

@@ -21,8 +21,9 @@ final class RaftHealth {
     }
 
     /**
-     * Returns whether this node considers the peer current. A leader requires zero lag; any other node counts only
-     * itself and a leader with recent contact (NATS {@code Peers()}).
+     * Returns whether this node considers the peer current (up to date). For a leader, a peer is current if it has no
+     * lag. For any other node, only the node itself and a leader with recent contact are current (NATS
+     * {@code Peers()}).
      */
     static boolean isPeerCurrent(RaftView node, int peer, long now) {
         if (peer == node.self()) {
@@ -43,8 +44,8 @@ final class RaftHealth {
     }
 
     /**
-     * Returns whether the node is current or has just applied an entry (NATS {@code Healthy()}). NATS waits for
-     * progress, whereas this method looks at the recent past.
+     * Returns whether the node is current or has just applied an entry (NATS {@code Healthy()}). NATS waits up to 10 ms
+     * for the applied index to advance, whereas this method checks whether it advanced in the last 10 ms.
      */
     static boolean isHealthy(RaftView node, long now) {
         return isCurrent(node, now)

@@ -1,6 +1,6 @@
 package wavetank.core.raft;
 
-/** Runs the Raft nodes of one server and owns their storage. */
+/** Runs the Raft nodes of one server and owns their storage. A member is this server's node in one Raft group. */
 public interface RaftHost {
     /**
      * Settings for starting a member.

@@ -4,8 +4,9 @@ import wavetank.core.raft.log.Operation;
 import wavetank.core.raft.log.StateSnapshot;
 
 /**
- * The state machine's handle to its running Raft node. Calls execute at the current virtual time, and the host
- * processes their effects after the caller returns. Peer sets are bit sets with one bit per server index.
+ * The state machine's handle to its running Raft node. Calls execute at the current virtual time. The resulting
+ * messages, disk writes and notifications are processed after the calling state machine code returns. Peer sets are bit
+ * sets with one bit per server index.
  */
 public interface RaftMember {
     /** Returns a read-only view of the node. */
@@ -76,12 +77,14 @@ public interface RaftMember {
     void proposeKnownPeers(long peers);
 
     /**
-     * Sets the cluster size, with a minimum of 2, unless the node has already known a leader (NATS
+     * Sets the cluster size, with a minimum of 2. Has no effect if the node has ever had a leader (NATS
      * {@code AdjustBootClusterSize}).
      */
     void adjustBootClusterSize(int clusterSize);
 
-    /** Defers commits until {@link #resumeApply}. A leader steps down first (NATS {@code PauseApply}). */
+    /**
+     * Stops applying committed entries until {@link #resumeApply}. A leader steps down first (NATS {@code PauseApply}).
+     */
     void pauseApply();
 
     void resumeApply();

@@ -6,7 +6,10 @@ import wavetank.core.raft.log.EntryBatch;
  * An immutable Raft message with value equality, for traces and tests. Nodes exchange pooled {@link Message} objects.
  */
 public sealed interface RaftMessage {
-    /** A live append entry, broadcast to the group. It is a heartbeat if it has no entries. */
+    /**
+     * An append entry that is broadcast to the group, as opposed to a catch-up entry. It is a heartbeat if it has no
+     * entries.
+     */
     record AppendEntry(int leader, long term, long commit, long prevTerm, long prevIndex, EntryBatch entries)
             implements RaftMessage {}
 

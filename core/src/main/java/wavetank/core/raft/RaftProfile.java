@@ -3,20 +3,21 @@ package wavetank.core.raft;
 /**
  * The behavior that differs between the simulated server versions. All members in a run use the same profile unless a
  * server is upgraded.
- *
  * <table>
- *   <caption>Differences between the profiles</caption>
+ * <caption>Differences between the profiles</caption>
  *   <tr><th></th><th>2.14.5</th><th>2.12.1</th><th>textbook</th></tr>
- *   <tr><td>Corrupt snapshot at start</td><td>does not start</td><td>ignores it</td><td>discards the replica</td></tr>
+ *   <tr><td>Corrupt snapshot at start</td><td>does not start</td><td>ignores it</td><td>discards the
+ *       replica</td></tr>
  *   <tr><td>Vote that cannot be persisted</td><td>refused</td><td>granted</td><td>refused</td></tr>
  *   <tr><td>Membership changes</td><td>one at a time</td><td>concurrent</td><td>Raft dissertation §4.1</td></tr>
- *   <tr><td>Assigned peer set</td><td>applied at once</td><td>applied at once</td><td>reached through the log</td></tr>
- *   <tr><td>Overrun protection</td><td>yes</td><td>no</td><td>no</td></tr>
- *   <tr><td>Vote after log loss counts</td><td>if unanimous</td><td>if unanimous</td><td>after recovery</td></tr>
+ *   <tr><td>Assigned peer set takes effect</td><td>at once</td><td>at once</td><td>through log entries</td></tr>
+ *   <tr><td>Limit on the entry backlog</td><td>yes</td><td>no</td><td>no</td></tr>
+ *   <tr><td>Vote of a node that lost its log counts</td>
+ * <td>if all nodes vote for the candidate</td><td>as in 2.14.5</td><td>after recovery</td></tr>
  *   <tr><td>Log syncs</td><td>periodic</td><td>periodic</td><td>every write</td></tr>
- *   <tr><td>Delete of a future sequence</td><td>logged</td><td>logged</td><td>rejected</td></tr>
+ *   <tr><td>Deletion of a message not yet stored</td><td>replicated</td><td>replicated</td><td>rejected</td></tr>
  *   <tr><td>Message reads</td><td>may be stale</td><td>may be stale</td><td>confirmed through the log</td></tr>
- *   <tr><td>R1 consumer ahead of its stream</td><td>rewound</td><td>waits</td><td>rewound</td></tr>
+ *   <tr><td>Single-replica consumer ahead of its stream</td><td>rewound</td><td>waits</td><td>rewound</td></tr>
  * </table>
  */
 public final class RaftProfile {
@@ -37,8 +38,8 @@ public final class RaftProfile {
     public static final RaftProfile V2_12_1 = new RaftProfile("2.12.1", CorruptSnapshotPolicy.IGNORE_SNAPSHOT);
 
     /**
-     * The protocol of the Raft paper and dissertation over the NATS messages. It loses no data while only a minority of
-     * the members fail.
+     * The protocol of the Raft paper and dissertation, implemented with the NATS message types. It loses no data as
+     * long as only a minority of the members fail.
      */
     public static final RaftProfile TEXTBOOK = new RaftProfile("textbook", CorruptSnapshotPolicy.DISCARD_REPLICA);
 
@@ -65,7 +66,8 @@ public final class RaftProfile {
     }
 
     /**
-     * Returns whether a node with too large a backlog drops entries or steps down (NATS {@code pauseQuorumThreshold}).
+     * Returns whether a node drops entries or steps down when too many entries are uncommitted or unapplied (NATS
+     * {@code pauseQuorumThreshold}).
      */
     public boolean protectsFromOverrun() {
         return this == V2_14_5;
@@ -90,8 +92,8 @@ public final class RaftProfile {
     }
 
     /**
-     * Returns whether an assigned peer set is reached through single-peer log entries instead of being applied
-     * directly.
+     * Returns whether an assigned peer set takes effect through log entries that each add or remove one peer, instead
+     * of being applied directly.
      */
     public boolean changesPeersOnlyThroughLog() {
         return this == TEXTBOOK;
@@ -116,8 +118,8 @@ public final class RaftProfile {
     }
 
     /**
-     * Returns whether the votes and acknowledgements of a member that lost its log are discounted until it has
-     * recovered.
+     * Returns whether the votes and acknowledgments of a member that lost its log are not counted normally towards a
+     * quorum until it has recovered.
      */
     public boolean guardsAgainstLogLoss() {
         return this == TEXTBOOK;

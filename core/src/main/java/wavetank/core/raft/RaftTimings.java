@@ -20,7 +20,10 @@ public record RaftTimings(long electionMin, long electionMax, long heartbeat, lo
     public static final RaftTimings PRODUCTION =
             new RaftTimings(4 * SECOND, 9 * SECOND, SECOND, 10 * SECOND, 10 * SECOND);
 
-    /** The values of the nats-server test suite: 1.5 to 3.5 s, 50 ms, 2 s and 200 ms. */
+    /**
+     * The values of the nats-server test suite: election timeout 1.5 to 3.5 s, heartbeat 50 ms, lost quorum after 2 s,
+     * checked every 200 ms.
+     */
     public static final RaftTimings TEST_SUITE =
             new RaftTimings(1_500 * MILLISECOND, 3_500 * MILLISECOND, 50 * MILLISECOND, 2 * SECOND, 200 * MILLISECOND);
 }

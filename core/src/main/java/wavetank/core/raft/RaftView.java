@@ -25,8 +25,8 @@ public interface RaftView {
     Role role();
 
     /**
-     * Returns whether this node is the announced leader: it was elected and has processed the first entry of its term
-     * (NATS {@code Leader()}).
+     * Returns whether this node has announced itself as the leader, which it does once it is elected and has processed
+     * the first entry of its term (NATS {@code Leader()}).
      */
     boolean isLeader();
 
@@ -63,7 +63,10 @@ public interface RaftView {
     /** Returns the last index that the state machine has processed, which is at least {@link #applied()}. */
     long processed();
 
-    /** Returns the last index that the state machine has applied and could restart from. */
+    /**
+     * Returns the last index that the state machine has reported as applied. A snapshot may include the entries up to
+     * this index.
+     */
     long applied();
 
     /** Returns the time at which {@link #applied()} last advanced. */
@@ -97,6 +100,7 @@ public interface RaftView {
 
     boolean isObserver();
 
+    /** Returns whether the application of committed entries is paused. */
     boolean isPaused();
 
     boolean isCatchingUp();
@@ -121,7 +125,7 @@ public interface RaftView {
         return RaftHealth.lag(this, peer);
     }
 
-    /** Returns whether this node considers {@code peer} current (NATS {@code Peers()}). */
+    /** Returns whether this node considers {@code peer} up to date (NATS {@code Peers()}). */
     default boolean isPeerCurrent(int peer, long now) {
         return RaftHealth.isPeerCurrent(this, peer, now);
     }
@@ -134,7 +138,10 @@ public interface RaftView {
         return RaftHealth.isCurrent(this, now);
     }
 
-    /** Returns whether this node is current or is making progress towards it (NATS {@code Healthy()}). */
+    /**
+     * Returns whether {@link #isCurrent} holds or this node is making progress in applying committed entries (NATS
+     * {@code Healthy()}).
+     */
     default boolean isHealthy(long now) {
         return RaftHealth.isHealthy(this, now);
     }

@@ -15,8 +15,8 @@ public interface StateMachine {
     void applySnapshot(long now, RaftSnapshot snapshot);
 
     /**
-     * Called when this node becomes the announced leader of {@code term}, or learns that it is not the leader. Only the
-     * last of several changes in one step is reported.
+     * Called when this node has been elected in {@code term} and has processed the first entry of that term, or when it
+     * learns that it is not the leader. If one input to the node causes several changes, only the last is reported.
      */
     void onLeadershipChange(long now, boolean leader, long term);
 

@@ -153,13 +153,13 @@ public final class JetStreamServer {
         this.inspector = new ServerInspector(api, nodes, meta, clusterView, replicas, streamManager);
     }
 
-    // ---- callbacks from components that are constructed before their recipient
+    // // ---- callbacks that forward to components created later in the constructor
 
     private void onResponseCounted() {
         usage.onChanged();
     }
 
-    /** Sends a STATSZ report early, so that the meta leader sees the new reservation. */
+    /** Sends a STATSZ report early, so that the meta leader sees the change in this server's reserved storage. */
     private void onReservationChanged() {
         if (spec.isClustered()) {
             statsz.sendSoon();
@@ -200,7 +200,7 @@ public final class JetStreamServer {
         usage.onChanged();
     }
 
-    /** Handles a lost connection to another server. The server's node info is kept. */
+    /** Handles a lost connection to another server. That server's entry in the {@link NodeRegistry} is kept. */
     public void routeDown(int peer) {
         nodes.setConnected(peer, false);
         streamManager.sources().onPeerDisconnected(peer);
@@ -341,9 +341,10 @@ public final class JetStreamServer {
     }
 
     /**
-     * Passes a message to the local stream leader, if any, that captures {@code routingSubject}.
+     * Passes a message to the local stream leader, if any, whose stream subjects match {@code routingSubject}.
      *
-     * @param routingSubject the routing subject, which differs from the message's own subject for a consumer delivery
+     * @param routingSubject the subject to which the message was sent, which differs from the message's own subject
+     *     if a consumer delivered it
      */
     public void onPublish(String account, String routingSubject, PublishRequest publish) {
         HostedStream hosted = replicas.findLeader(account, routingSubject);
@@ -357,6 +358,7 @@ public final class JetStreamServer {
         return transferSubjects.find(account, subject) != null;
     }
 
+    /** Passes a message to the backup or restore, if any, that subscribes to the subject. */
     public void onTransfer(String account, String subject, Payload payload, Inbox reply) {
         TransferSubjects.TransferHandler handler = transferSubjects.find(account, subject);
         if (handler != null) {
@@ -419,7 +421,10 @@ public final class JetStreamServer {
 
     // ---- inspection by the simulator
 
-    /** Returns the {@code server} field for a system message, and advances the sequence number in it. */
+    /**
+     * Returns the {@code server} field for a system message and increments this server's sequence number for such
+     * messages.
+     */
     public ServerInfo nextServerInfo() {
         return reporter.nextServerInfo();
     }

@@ -23,8 +23,8 @@ import wavetank.core.server.replica.StreamManager;
 import wavetank.core.stream.StreamNode;
 
 /**
- * Read-only view of a server's internal state, for scenario conditions, invariant checks and explanations. The
- * simulated {@code nats} CLI uses only the API.
+ * Read-only view of a server's internal state, for scenario conditions, invariant checks and the simulator's diagnostic
+ * explanations. The simulated {@code nats} CLI does not use this view; it uses only the server's API.
  */
 public final class ServerInspector {
     private final ApiContext api;
@@ -73,7 +73,7 @@ public final class ServerInspector {
     /**
      * Returns whether the server reports a group as leaderless to clients.
      *
-     * @param group the server's own node of the group
+     * @param group this server's Raft node in the group
      */
     public boolean considersLeaderless(RaftView group) {
         return api.isLeaderless(group);

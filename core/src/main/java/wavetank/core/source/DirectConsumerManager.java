@@ -18,9 +18,9 @@ import wavetank.core.consumer.ConsumerState;
 import wavetank.core.stream.StreamNode;
 
 /**
- * The consumers that serve the mirrors and sources of one stream (NATS direct consumers). They have no Raft group. Each
- * stays on the server that led the stream when the consumer was created, which works because every replica has the
- * messages.
+ * Manages the consumers from which other streams mirror or source one stream (NATS direct consumers). They have no Raft
+ * group. Each stays on the server that led the stream when the consumer was created, which works because every replica
+ * has the messages.
  */
 public final class DirectConsumerManager {
     /** Time for which a released consumer is still counted (measured on nats-server). */

@@ -4,13 +4,14 @@ import wavetank.core.api.consumer.ConsumerConfig;
 import wavetank.core.api.consumer.Delivery;
 
 /**
- * The protocol between the leader of a mirror or sourcing stream and its consumer on the origin stream. Each request
- * for a consumer uses a new deliver subject, which tells its messages from those of earlier consumers.
+ * The protocol between the leader of a mirror or sourcing stream and its consumer on the origin stream (the stream
+ * being copied). Each request for a consumer uses a new deliver subject, which distinguishes its messages from those of
+ * earlier consumers.
  */
 public sealed interface SourceMessage {
     /**
-     * A broadcast request that the origin's leader create {@code consumer} for the sender's stream. If the origin
-     * deletes acknowledged messages, the meta leader creates {@code durable} instead.
+     * A broadcast request for the origin stream's leader to create {@code consumer} for the sender's stream. If the
+     * origin has interest or work-queue retention, the meta leader creates {@code durable} instead.
      */
     record CreateConsumer(String targetStream, ConsumerConfig consumer, ConsumerConfig durable)
             implements SourceMessage {}

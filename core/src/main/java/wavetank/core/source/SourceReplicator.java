@@ -34,9 +34,9 @@ import wavetank.core.stream.store.StoredMessage;
 import wavetank.core.stream.store.StreamStore;
 
 /**
- * Replicator that pulls messages from one origin stream into a mirror or sourcing stream while this server leads that
- * stream (NATS {@code setupMirrorConsumer}, {@code setupSourceConsumer}). It starts after the last stored message from
- * the origin, so a new leader resumes where the previous one stopped.
+ * Copies messages from one origin stream into a mirror or sourcing stream while this server is the leader of the latter
+ * (NATS {@code setupMirrorConsumer}, {@code setupSourceConsumer}). It starts after the last stored message from the
+ * origin, so a new leader resumes where the previous one stopped.
  */
 public final class SourceReplicator {
     private static final String EXPECTED_HEADER_PREFIX = "Nats-Expected-";
@@ -47,13 +47,16 @@ public final class SourceReplicator {
     /** Separator between multiple filters in the {@code Nats-Stream-Source} header. */
     private static final String FILTER_SEPARATOR = "\f";
 
-    /** Minimum delay from becoming the leader to the first request (measured on nats-server: 170 to 400 ms). */
+    /**
+     * Minimum delay between becoming the leader and first requesting a consumer (measured on nats-server: 170 to 400
+     * ms).
+     */
     private static final long START_DELAY = 150 * MILLISECOND;
 
     private static final int START_JITTER_MILLIS = 250;
 
     /**
-     * Interval of the health check, and the longest silence allowed from the origin (NATS
+     * Interval of the health check, and the longest time allowed without a message or heartbeat from the origin (NATS
      * {@code sourceHealthCheckInterval}).
      */
     private static final long HEALTH_CHECK_INTERVAL = 10 * SECOND;
@@ -183,8 +186,9 @@ public final class SourceReplicator {
     }
 
     /**
-     * Returns whether the origin has an external API prefix. Other domains and accounts are not simulated, and on
-     * nats-server even an empty prefix does not reach the local account.
+     * Returns whether the source has an {@code external} block. Such a source never receives messages: other domains
+     * and accounts are not simulated, and on nats-server it does not resolve to the local account even if its API
+     * prefix is empty.
      */
     private boolean isExternal() {
         return source.external() != null;
@@ -246,9 +250,10 @@ public final class SourceReplicator {
     }
 
     /**
-     * Returns the start time, or {@link ApiTime#ZERO} to start at the beginning. A sourcing stream whose first message
-     * is gone may already have deleted messages from this origin. To avoid sourcing them again, it starts no earlier
-     * than the time of its own last message. The same lower bound applies to a source with a configured start time.
+     * Returns the start time, or {@link ApiTime#ZERO} to start at the beginning. If a sourcing stream no longer has its
+     * first message, it may have sourced messages from this origin and then deleted them. To avoid sourcing them again,
+     * it starts no earlier than the time of its own last message. The same lower bound applies to a source with a
+     * configured start time.
      */
     private Instant startTime() {
         Instant configuredStartTime = source.startTime();
@@ -267,7 +272,7 @@ public final class SourceReplicator {
     }
 
     /**
-     * Returns the consumer configuration for an origin that deletes acknowledged messages. Messages are acknowledged
+     * Returns the consumer configuration for an origin with interest or work-queue retention. Messages are acknowledged
      * only after they are stored here, as on nats-server.
      */
     private ConsumerConfig durableConsumerConfig() {
@@ -393,7 +398,9 @@ public final class SourceReplicator {
                 transformSubject(delivery.subject()), sourcedHeaders(delivery), delivery.payload(), Inbox.NONE));
     }
 
-    /** Returns the headers without the expectation and batch headers, which applied only to the origin. */
+    /**
+     * Returns the headers without {@code Nats-Expected-*} and {@code Nats-Batch-*}, which applied only to the origin.
+     */
     private static List<Headers.Header> retainedHeaders(Delivery delivery) {
         return delivery.headers().fields().stream()
                 .filter(field -> !field.name().startsWith(EXPECTED_HEADER_PREFIX)

@@ -80,7 +80,8 @@ final class AtomicBatchHandler {
      * Stages a message. If it commits its batch, validates and proposes the batch; otherwise responds immediately.
      *
      * @param nextSeq the sequence that the next proposed message receives
-     * @param lseq {@code nextSeq - 1} plus the number of failed operations
+     * @param lseq the number of messages proposed to the stream so far, including those rejected when applied (NATS
+     *     {@code lseq})
      */
     void stage(StreamConfig config, PublishRequest publish, Inbox reply, long nextSeq, long lseq) {
         ApiError error = checkMessage(config, publish);
@@ -171,7 +172,7 @@ final class AtomicBatchHandler {
         return staged.size() == MAX_BATCHES ? ApiErrors.ATOMIC_PUBLISH_TOO_MANY : null;
     }
 
-    /** Returns the error with which a message aborts its batch, or null. */
+    /** Returns the error if a message cannot continue its batch, which aborts the batch; otherwise null. */
     private static @Nullable ApiError checkContinuation(Headers headers, Batch batch) {
         String commit = headers.get(BATCH_COMMIT_HEADER);
         int sequence = sequence(headers);

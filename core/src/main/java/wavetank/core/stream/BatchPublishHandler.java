@@ -56,7 +56,8 @@ final class BatchPublishHandler {
      * Handles one message of a batch and proposes whatever is ready to be stored.
      *
      * @param nextSeq the sequence that the next proposed message receives
-     * @param lseq {@code nextSeq - 1} plus the number of failed operations
+     * @param lseq the number of messages proposed to the stream so far, including those rejected when applied (NATS
+     *     {@code lseq})
      */
     void onPublish(StreamConfig config, PublishRequest publish, Inbox reply, long nextSeq, long lseq) {
         if (!FastBatchReply.isFastBatch(publish.reply())) {

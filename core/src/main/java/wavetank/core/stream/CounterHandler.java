@@ -119,7 +119,7 @@ final class CounterHandler {
         return publish.withContent(headers, payload);
     }
 
-    /** Releases one in-flight message on the subject after it was stored or rejected. */
+    /** Decrements the subject's count of in-flight messages after one was stored or rejected. */
     void onApplied(String subject) {
         inflight.computeIfPresent(
                 subject,

@@ -70,7 +70,10 @@ record CounterSources(SortedMap<String, SortedMap<String, BigInteger>> sums) {
         return text.append('}').toString();
     }
 
-    /** Appends a JSON key and a colon, escaped as Go does. Stream names and subjects contain no control characters. */
+    /**
+     * Appends a JSON key and a colon, with the escaping of Go's JSON encoder. Stream names and subjects contain no
+     * control characters.
+     */
     private static StringBuilder appendKey(StringBuilder text, String name) {
         text.append('"');
         for (int i = 0; i < name.length(); i++) {

@@ -18,10 +18,10 @@ import wavetank.core.stream.store.StreamStore;
  * {@code getDirectRequest}, {@code getDirectMulti}).
  */
 public final class DirectGetHandler {
-    /** The most subjects that one multi-subject get may match (NATS {@code maxAllowedResponses}). */
+    /** Maximum number of subjects that one multi-subject get may match (NATS {@code maxAllowedResponses}). */
     private static final int MAX_SUBJECTS = 1_024;
 
-    /** Byte limit of a request that sets none (NATS {@code MAX_PENDING_SIZE}). */
+    /** Byte limit for the response if the request specifies none (NATS {@code MAX_PENDING_SIZE}). */
     private static final int DEFAULT_MAX_BYTES = 64 << 20;
 
     private static final int BAD_REQUEST = 408;

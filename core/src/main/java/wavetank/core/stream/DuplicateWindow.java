@@ -64,7 +64,7 @@ final class DuplicateWindow {
         }
     }
 
-    /** Returns the id of the last message, or an empty string if it has none or there is no message. */
+    /** Returns the id of the last message, or an empty string if that message has no id or there is no message. */
     String lastMessageId() {
         return lastId;
     }

@@ -19,7 +19,7 @@ import wavetank.core.api.stream.StreamConfig;
 final class FastBatchHandler {
     private static final int MAX_BATCHES = 1_000;
 
-    /** The largest acknowledgment interval in messages, shared among all open batches. */
+    /** The maximum acknowledgment interval in messages, which is divided equally among the open batches. */
     private static final int MAX_UNACKED_MESSAGES = 500;
 
     private static final class Batch {
@@ -194,7 +194,10 @@ final class FastBatchHandler {
         advanceIfIdle(batch);
     }
 
-    /** Advances the last stored sequence to the last received one if no message is in flight. */
+    /**
+     * Advances the batch sequence of the last stored message to that of the last received one if no message is in
+     * flight.
+     */
     private static void advanceIfIdle(Batch batch) {
         if (batch.pending == 0) {
             batch.lastStored = batch.lastReceived;

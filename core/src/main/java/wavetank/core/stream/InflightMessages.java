@@ -18,7 +18,7 @@ final class InflightMessages {
 
     private final Set<String> ids = new HashSet<>();
 
-    /** Subjects whose newest in-flight message is a schedule. */
+    /** Subjects whose newest in-flight message defines a message schedule ({@code Nats-Schedule} header). */
     private final Set<String> scheduledSubjects = new HashSet<>();
 
     private long messages;

@@ -39,7 +39,10 @@ final class MessageExpirer {
     private final Consumer<String> onMarkerNeeded;
     private final TreeSet<TtlDeadline> deadlines = new TreeSet<>();
     private long armedExpiryTime = Micros.NEVER;
-    /** All messages below this sequence are exempt from the maximum age. */
+    /**
+     * Sequence at which the search for messages over the maximum age starts. All earlier messages are deleted or never
+     * expire.
+     */
     private long ageScanStart = 1;
 
     private boolean stopped;

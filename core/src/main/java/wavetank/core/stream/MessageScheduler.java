@@ -24,8 +24,9 @@ import wavetank.core.stream.store.StoredMessage;
 import wavetank.core.stream.store.StreamStore;
 
 /**
- * Scheduler for stored messages that are published later on another subject (NATS {@code MsgScheduling}). Every replica
- * tracks the due times. The leader publishes, and each published message carries the next due time to all replicas.
+ * Runs message schedules. A schedule is a stored message with a {@code Nats-Schedule} header, whose content is
+ * published later on another subject (NATS {@code MsgScheduling}). Every replica tracks the due times. Only the leader
+ * publishes, and a header in each published message gives all replicas the next due time.
  */
 final class MessageScheduler {
     static final String PATTERN = "Nats-Schedule";
@@ -35,7 +36,7 @@ final class MessageScheduler {
     private static final String TTL = "Nats-Schedule-TTL";
     private static final String ROLL_UP = "Nats-Schedule-Rollup";
 
-    /** Header of a published message that names the subject of its schedule. */
+    /** Header, set on each published message, that holds the subject of the schedule that produced it. */
     private static final String SCHEDULER = "Nats-Scheduler";
 
     private static final String NEXT = "Nats-Schedule-Next";
@@ -125,9 +126,9 @@ final class MessageScheduler {
     }
 
     /**
-     * Validates the scheduler headers of a client's message. A client may set them only to cancel a schedule. The
-     * latest message on the schedule's subject, whether stored, in flight or in the same batch, must be a schedule or
-     * absent.
+     * Validates the {@code Nats-Scheduler} and {@code Nats-Schedule-Next} headers of a client's message. A client may
+     * set them only to cancel a schedule. The latest message on the schedule's subject (stored, in flight or in the
+     * same batch), if there is one, must be a schedule.
      */
     static @Nullable ApiError validateCancellation(
             StreamConfig config,
@@ -220,7 +221,7 @@ final class MessageScheduler {
         return dueTimes.remove(subject) != null;
     }
 
-    /** Makes in-flight schedules eligible again after a leader change. */
+    /** Allows schedules whose published message was not stored to fire again after a leader change. */
     void onLeadershipChange() {
         inflight.clear();
         arm();

@@ -10,8 +10,8 @@ import wavetank.core.api.common.ApiError;
 import wavetank.core.api.stream.StreamConfig;
 
 /**
- * Reporter of the outcome of traced messages. The leader that proposed a message reports its outcome when it is applied
- * (NATS {@code mset.mt}).
+ * Reports the outcome of messages that request tracing ({@code Nats-Trace-Dest}). The leader that proposed a message
+ * reports its outcome when it is applied (NATS {@code mset.mt}).
  */
 final class PublishTracer {
     // NATS error codes.
@@ -33,7 +33,7 @@ final class PublishTracer {
     private final String account;
     private final PublishValidator validator;
 
-    /** Traces of proposed messages that are not yet applied, by preceding sequence. */
+    /** Traces of proposed messages that are not yet applied, by {@link StreamOp.Message#lseq}. */
     private final SortedMap<Long, PublishTrace> inflight = new TreeMap<>();
 
     PublishTracer(ServerContext env, String account, PublishValidator validator) {

@@ -198,7 +198,8 @@ final class PublishValidator {
     }
 
     /**
-     * Checks that the stream is not sealed and the message is not too large. Batch messages get this check on arrival.
+     * Checks that the stream is not sealed and the message is not too large. For batch messages, this check runs on
+     * arrival.
      */
     static @Nullable ApiError checkSealedAndSize(StreamConfig config, PublishRequest publish) {
         if (config.sealed()) {
@@ -316,8 +317,8 @@ final class PublishValidator {
     }
 
     /**
-     * Returns the error for deleting a missing message. Only file stores distinguish sequences before and after the
-     * stored range.
+     * Returns the error for an attempt to delete a message that does not exist. Only file stores return distinct errors
+     * for sequences before and after the stored range.
      */
     ApiError missingMessageError(StreamConfig config, long seq) {
         if (config.storage() == Storage.FILE && seq > store.lastSeq()) {

@@ -5,7 +5,7 @@ import wavetank.core.api.ServerContext;
 import wavetank.core.stream.store.PurgeResult;
 import wavetank.core.stream.store.StreamStore;
 
-/** Handler that applies committed purges, deletes and rollups to a replica's store. */
+/** Applies committed purges, deletes and rollups to a replica's store. */
 final class RemovalHandler {
     private static final String DELETE_RESPONSE_TYPE = "stream_msg_delete_response";
 

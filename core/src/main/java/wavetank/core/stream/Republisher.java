@@ -14,7 +14,7 @@ import wavetank.core.stream.store.StoredMessage;
 import wavetank.core.stream.store.StreamStore;
 
 /**
- * Publisher that forwards stored messages to core NATS subscribers, with headers that give their stream position (NATS
+ * Republishes stored messages to core NATS subscribers, with headers that give their position in the stream (NATS
  * {@code RePublish}).
  */
 final class Republisher {

@@ -7,9 +7,9 @@ import wavetank.core.raft.SnapshotResult;
 /**
  * The retry state after failed stream snapshots (NATS {@code monitorStream}, {@code doSnapshot}).
  *
- * <p>After a failure, log size no longer triggers snapshots and the timer retries every 15 s until one succeeds. The
- * sixth consecutive attempt is forced even if catch-ups are running. The log keeps growing until then, and a returning
- * follower receives all of it.
+ * <p>After a failure, log size no longer triggers snapshots and the timer retries every 15 s until one succeeds. A
+ * follower catch-up in progress makes a snapshot fail, but the sixth consecutive attempt proceeds regardless. The log
+ * keeps growing until then, and a follower that reconnects receives all of it.
  */
 final class SnapshotRetryState {
     /** The timer period after a failure (NATS {@code compactMinInterval}). */

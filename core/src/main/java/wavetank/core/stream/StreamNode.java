@@ -72,8 +72,8 @@ public final class StreamNode implements StateMachine, StreamCatchupReceiver.Rep
     private boolean stopped;
 
     /**
-     * Whether the replica has diverged from its group. It applies no more entries and waits to be reset (NATS
-     * {@code monitorStream} has returned).
+     * Whether the replica has diverged from its group. It applies no more entries and waits to be reset. In NATS, this
+     * is the state after {@code monitorStream} has returned.
      */
     private boolean outOfSync;
 
@@ -208,7 +208,7 @@ public final class StreamNode implements StateMachine, StreamCatchupReceiver.Rep
         return catchupReceiver.isActive();
     }
 
-    /** Returns the number of messages that a peer's catch-up still lacks, or 0 if it has no catch-up. */
+    /** Returns the number of messages that a peer has yet to receive in its catch-up, or 0 if it is not catching up. */
     public long catchupLag(int peer) {
         return catchupSender.lag(peer);
     }
@@ -253,7 +253,10 @@ public final class StreamNode implements StateMachine, StreamCatchupReceiver.Rep
         tracer.onDeclined(config, publish, result, member == null);
     }
 
-    /** Proposes a client's validated message, after adding its counter total or schedule rollup. */
+    /**
+     * Proposes a client's validated message, after adding the new total if it is a counter increment, or the implicit
+     * rollup header if it defines a schedule.
+     */
     private void propose(PublishRequest publish, Inbox reply) {
         proposeUnchanged(counters.applyIncrement(config, MessageScheduler.withImplicitRollup(publish)), reply);
     }
@@ -328,8 +331,8 @@ public final class StreamNode implements StateMachine, StreamCatchupReceiver.Rep
     }
 
     /**
-     * Proposes a message from the mirrored stream, keeping its sequence and timestamp, unless its sequence has already
-     * been passed. Returns false if it cannot be stored.
+     * Proposes a message from the mirrored stream, keeping its sequence and timestamp. Ignores it if the mirror has
+     * already reached that sequence. Returns false if it cannot be stored.
      */
     public boolean appendMirrored(StoredMessage message) {
         skipTo(message.seq() - 1);
@@ -402,7 +405,10 @@ public final class StreamNode implements StateMachine, StreamCatchupReceiver.Rep
         return true;
     }
 
-    /** Runs a read immediately or, if the profile requires it, after leadership is confirmed. */
+    /**
+     * Runs a read immediately or, if the Raft profile requires it, after a quorum has confirmed this replica's
+     * leadership.
+     */
     public void read(Runnable callback) {
         reads.read(member, leader, term, callback);
     }
@@ -558,8 +564,8 @@ public final class StreamNode implements StateMachine, StreamCatchupReceiver.Rep
     }
 
     /**
-     * Returns whether this replica responds to clients. A Raft leader responds for its predecessor's entries even
-     * before its own leadership is announced.
+     * Returns whether this replica responds to clients. A new Raft leader responds when it applies the previous
+     * leader's entries, even before {@link #isLeader} becomes true.
      */
     boolean isResponder() {
         RaftMember raft = member;
@@ -569,8 +575,8 @@ public final class StreamNode implements StateMachine, StreamCatchupReceiver.Rep
     // ---- snapshots and catch-up
 
     /**
-     * Applies the snapshot's deletions and failure count, then fetches missing messages from the leader (NATS
-     * {@code processSnapshot}).
+     * Applies the snapshot's deletions and its count of rejected messages ({@link #clfs}), then fetches missing
+     * messages from the leader (NATS {@code processSnapshot}).
      */
     private void restore(StreamSnapshot snapshot, long index) {
         clfs = snapshot.clfs();

@@ -97,8 +97,8 @@ public sealed interface StreamOp extends Operation {
     }
 
     /**
-     * An operation that advances a mirror's last sequence to {@code to}, past messages that the origin deleted or that
-     * the filter excludes.
+     * An operation that advances a mirror's last sequence to {@code to}, past messages that were deleted from the
+     * origin stream or that the mirror's subject filter excludes.
      */
     record Skip(long to) implements StreamOp {
         @Override

@@ -18,8 +18,8 @@ final class StreamReadBarrier {
     private long lastReadId;
 
     /**
-     * Runs the read now or, if the profile confirms reads, once leadership is confirmed; a follower then drops the
-     * read. {@code raft} is null for an unreplicated stream.
+     * Runs the read immediately, unless the profile requires a leadership check. In that case, a leader runs the read
+     * once its leadership is confirmed, and a follower drops it. {@code raft} is null for an unreplicated stream.
      */
     void read(@Nullable RaftMember raft, boolean isLeader, long leaderTerm, Runnable callback) {
         if (raft == null || !raft.view().profile().confirmsReads()) {

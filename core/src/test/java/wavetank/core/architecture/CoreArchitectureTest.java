@@ -83,7 +83,9 @@ final class CoreArchitectureTest {
                 Arguments.of(PackageRules.layers(layersWithViolators()), CoreRuleViolators.UsesHigherLayer.class));
     }
 
-    /** Returns the layers with the violators' package added as a layer that may depend on nothing. */
+    /**
+     * Returns the layers plus the package of {@link CoreRuleViolators}, as a layer that may not depend on any other.
+     */
     private static SortedMap<String, List<String>> layersWithViolators() {
         SortedMap<String, List<String>> layers = new TreeMap<>(LAYERS);
         layers.put("wavetank.core.architecture", List.of());

@@ -41,7 +41,10 @@ final class PendingMessagesTest implements PendingMessages.ChangeListener {
         pending.restore(new ConsumerState(), now);
     }
 
-    /** Delivers all available messages and lists them. {@code 2×3} is the second delivery of message 3. */
+    /**
+     * Delivers all available messages and returns their stream sequences, separated by spaces. A redelivery is prefixed
+     * with its delivery count: {@code 2×3} is the second delivery of message 3.
+     */
     private String deliverAll() {
         StringBuilder delivered = new StringBuilder();
         for (PendingMessages.NextMessage next = pending.next(); next != null; next = pending.next()) {

@@ -11,7 +11,10 @@ import wavetank.core.api.stream.Storage;
 import wavetank.core.api.stream.StreamConfig;
 import wavetank.core.api.stream.StreamConfigBuilder;
 
-/** Tests that the {@code textbook} profile keeps a replica until the group's log has removed its peer. */
+/**
+ * Tests that in the {@code textbook} profile (standard Raft), a peer keeps its replica until the Raft group has
+ * committed the peer's removal.
+ */
 class ReplicaHandoffTest {
     private static final ClientInfo CLIENT = new ClientInfo("APP", "app", "C1", List.of());
 

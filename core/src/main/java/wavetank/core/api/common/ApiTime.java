@@ -21,8 +21,8 @@ public final class ApiTime {
     }
 
     /**
-     * Returns the time from {@code now} to {@code target} in nanoseconds, saturating at about 292 years (Go
-     * {@code Time.Sub}).
+     * Returns the time from the first instant to the second in nanoseconds, saturating at about 292 years like Go's
+     * {@code Time.Sub}.
      */
     public static long nanosBetween(Instant now, Instant target) {
         Duration remaining = Duration.between(now, target);

@@ -52,7 +52,10 @@ public record Headers(List<Header> fields, int size) {
                 fields.stream().filter(field -> !field.name().equals(name)).toList());
     }
 
-    /** Returns a copy in which the named header has the given value, appending the header if it has no value yet. */
+    /**
+     * Returns a copy in which the named header has the given value. If the header is missing or its value is empty, a
+     * new header is appended.
+     */
     public Headers withReplaced(String name, String value) {
         if (get(name).isEmpty()) {
             return with(name, value);

@@ -9,8 +9,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A map of named items with constant-time insertion, lookup and removal. The items are sorted by name only when a
- * caller iterates over them.
+ * A map of named items with constant-time insertion, lookup and removal. The items are sorted by name lazily, in
+ * {@link #sorted()}.
  */
 public final class NameIndex<V extends NameIndex.Item> {
     /** An item with an immutable name. */

@@ -81,7 +81,10 @@ public record ConsumerConfig(
         return deliverSubject.isEmpty();
     }
 
-    /** Returns the filter subjects from whichever field is set. An empty list matches all subjects. */
+    /**
+     * Returns the filter subjects from {@code filterSubjects} or {@code filterSubject}, whichever is set. An empty list
+     * matches all subjects.
+     */
     public List<String> filters() {
         if (!filterSubjects.isEmpty()) {
             return filterSubjects;

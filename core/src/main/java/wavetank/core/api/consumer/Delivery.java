@@ -5,12 +5,12 @@ import wavetank.core.api.common.Headers;
 import wavetank.core.api.common.Payload;
 
 /**
- * A message or status that a consumer sends to a client. A status has a {@code streamSeq} of 0 and carries its code in
- * the headers.
+ * A stream message or a status message that a consumer sends to a client. A status message has a {@code streamSeq} of 0
+ * and carries its status code in the headers.
  *
  * @param stream stream name
  * @param consumer consumer name
- * @param subject subject of the stored message; empty for a status
+ * @param subject subject of the stored message; empty for a status message
  * @param reply subject for the acknowledgment or response; empty if none is expected
  * @param streamSeq stream sequence
  * @param consumerSeq consumer sequence
@@ -84,8 +84,8 @@ public record Delivery(
     }
 
     /**
-     * Returns the bytes counted against client limits: subject, reply, headers and payload, but not the deliver
-     * subject.
+     * Returns the size in bytes that counts toward a client's byte limits, such as {@code max_bytes} of a pull request.
+     * It includes the subject, reply subject, headers and payload, but not the deliver subject.
      */
     public int size() {
         return subject.length() + reply.length() + headers.size() + payload.size();

@@ -57,8 +57,8 @@ public record ConnectionList(
     }
 
     /**
-     * One subscription. A {@code max} of 0 means no auto-unsubscribe limit. The account is set only in SUBSZ and for
-     * closed connections.
+     * One subscription. A {@code max} of 0 means no auto-unsubscribe limit. {@code account} is set only in SUBSZ
+     * responses and for closed connections.
      */
     public record Subscription(
             String account,

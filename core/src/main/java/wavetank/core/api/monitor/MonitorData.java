@@ -38,12 +38,15 @@ public sealed interface MonitorData
     /** JSZ response for a single account. */
     record JetStreamAccount(AccountDetail detail) implements MonitorData {}
 
-    /** A response that consists of the envelope only, such as the response to a kick request. */
+    /**
+     * A response with server info but no {@code data} field, such as the response to a {@code KICK} request, which
+     * disconnects a client.
+     */
     record NoData() implements MonitorData {}
 
     /**
-     * Traffic in one direction: the total and the shares of gateways, routes and leaf nodes. The remainder is client
-     * traffic.
+     * Traffic in one direction: the total and the portions carried by gateways, routes and leaf nodes. The remainder is
+     * client traffic.
      */
     record Traffic(DataStats all, DataStats gateways, DataStats routes, DataStats leafNodes) {
         public static final Traffic NONE = new Traffic(DataStats.NONE, DataStats.NONE, DataStats.NONE, DataStats.NONE);

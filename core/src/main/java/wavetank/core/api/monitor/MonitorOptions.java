@@ -2,9 +2,15 @@ package wavetank.core.api.monitor;
 
 import java.util.List;
 
-/** The options of a monitoring request, excluding the server filter. Names follow the option structs of nats-server. */
+/**
+ * The options of a monitoring request, excluding the filter that selects which servers respond. Names follow the option
+ * structs of nats-server.
+ */
 public sealed interface MonitorOptions {
-    /** A request for the server's identity. The response has no envelope. */
+    /**
+     * A request for the server's identity. Unlike other monitoring responses, the response is not wrapped in an object
+     * with {@code server} and {@code data} fields.
+     */
     record Idz() implements MonitorOptions {}
 
     record Varz() implements MonitorOptions {}

@@ -8,13 +8,14 @@ import wavetank.core.api.stream.StreamState;
 /** RAFTZ response: the Raft nodes of a server, by account and group. */
 public record RaftGroups(SortedMap<String, SortedMap<String, Group>> accounts) implements MonitorData {
     /**
-     * The state of one Raft node, including the lengths of its input queues.
+     * The state of one Raft node. {@code proposals}, {@code entries}, {@code responses} and {@code applies} are the
+     * lengths of its input queues.
      *
      * @param id the node's peer id
      * @param state {@code FOLLOWER}, {@code CANDIDATE}, {@code LEADER} or {@code CLOSED}
-     * @param leader peer id, or empty if unknown
+     * @param leader the leader's peer id, or empty if unknown
      * @param leaderSince null unless the node is the leader
-     * @param vote peer id, or empty if the node has not voted
+     * @param vote the id of the peer that the node voted for, or empty if it has not voted
      * @param pterm term of the last log entry
      * @param pindex index of the last log entry
      * @param peers the other members, by peer id

@@ -11,10 +11,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A compiled subject transform (NATS {@code subjectTransform}). The destination can refer to the tokens matched by the
- * source's wildcards: unchanged ({@code $1}, <code>{{wildcard(1)}}</code>), split, or hashed to a partition number.
+ * source's wildcards. It can copy such a token unchanged ({@code $1} or <code>{{wildcard(1)}}</code>), split it into
+ * several tokens, or hash it to a partition number.
  */
 public final class SubjectMapping {
-    /** A destination token, computed from the subject and the tokens that its wildcards captured. */
+    /**
+     * A token of the destination, computed from the subject and the tokens captured by the source pattern's wildcards.
+     */
     private interface Token {
         String render(String subject, List<String> wildcards);
     }
@@ -177,7 +180,7 @@ public final class SubjectMapping {
                         .collect(Collectors.joining("."));
     }
 
-    /** The position of the first split in a token of a given length. */
+    /** Computes the position of the first split from the token's length and the function's numeric argument. */
     private interface FirstSplit {
         int position(int length, int argument);
     }
@@ -211,8 +214,8 @@ public final class SubjectMapping {
     // ---- arguments
 
     /**
-     * Returns whether the arguments are {@code count} numbers (0 allows any positive count), and records the error
-     * otherwise.
+     * Returns whether the arguments are exactly {@code count} numbers, or at least one number if {@code count} is 0.
+     * Otherwise records the error.
      */
     private boolean checkNumericArguments(String arguments, int count, String text) {
         int argumentCount = arguments.isBlank() ? 0 : arguments.split(",", -1).length;

@@ -6,8 +6,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Compact storage for the commit index that was sent with each log entry.
  *
- * <p>Each slot holds the offset {@code index - 1 - commit}, which is the number of append entries that were in flight.
- * One byte per slot is usually enough; more are allocated on demand. A null reference means that all offsets are 0.
+ * <p>There is one slot per log entry. It holds the offset {@code index - 1 - commit}, which is the number of earlier
+ * entries that were still uncommitted. One byte per slot is usually enough; more are allocated on demand. Callers use
+ * null instead of an instance while all offsets are 0.
  */
 final class CommitOffsets {
     /** Indexed by base-256 digit (least significant first), then by slot. */

@@ -17,7 +17,7 @@ final class EntryArray implements EntryBatch {
 
     private final Entry[] entries;
 
-    /** Cached array length, which saves followers a memory access. */
+    /** Cached array length, so that reading the count does not have to load the array. */
     private final char count;
 
     private final int encodedSize;

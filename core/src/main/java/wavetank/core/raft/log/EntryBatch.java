@@ -5,8 +5,9 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The entries of one append entry, at most 65,535. A batch occupies one log index, is immutable and is shared by all
- * logs that contain it. A single {@link Operation} is its own batch, which avoids an allocation.
+ * The entries carried by one Raft append message (an "append entry" in NATS), at most 65,535. A batch occupies one log
+ * index, is immutable and is shared by all logs that contain it. A single {@link Operation} is its own batch, which
+ * avoids an allocation.
  */
 public sealed interface EntryBatch permits Operation, EntryArray {
     /** The empty batch of a heartbeat. */
@@ -38,7 +39,7 @@ public sealed interface EntryBatch permits Operation, EntryArray {
     /** Returns whether the batch contains no Raft control entries. */
     boolean operationsOnly();
 
-    /** Passes each state machine operation to the consumer, in order. */
+    /** Passes each state machine operation to {@code action}, in order. */
     void forEachOperation(Consumer<Operation> action);
 
     /** Returns whether the batch contains an {@link Entry.AddPeer}. */

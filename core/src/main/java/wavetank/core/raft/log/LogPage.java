@@ -4,13 +4,14 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The entries and commit offsets of an aligned range of 128 log indexes. A page is immutable while it is referenced, so
- * logs with the same contents can share it.
+ * The entries of 128 consecutive log indexes, starting at a multiple of 128, and the commit index that was sent with
+ * each (see {@link CommitOffsets}). A page is immutable while it is referenced, so logs with the same contents can
+ * share it.
  */
 final class LogPage {
     static final int SIZE = 128;
 
-    /** Null for indexes that the writing log did not contain. */
+    /** The entries by position in the page; null for indexes that were not in the log that filled the page. */
     private final @Nullable EntryBatch[] entries = new EntryBatch[SIZE];
 
     private @Nullable CommitOffsets commitOffsets;
@@ -34,12 +35,15 @@ final class LogPage {
         return entries[positionOf(index)];
     }
 
-    /** Returns the commit offset at {@code index}; see {@link CommitOffsets}. */
+    /** Returns {@code index - 1} minus the commit index that was sent with that entry; see {@link CommitOffsets}. */
     long commitOffsetAt(long index) {
         return CommitOffsets.offset(commitOffsets, positionOf(index));
     }
 
-    /** Fills the page from {@code position} to its end with the entries that start at {@code slot}. */
+    /**
+     * Fills the page from {@code position} to its end with the elements of {@code slots} and {@code offsets}, starting
+     * at array index {@code slot}.
+     */
     void write(int position, @Nullable EntryBatch[] slots, @Nullable CommitOffsets offsets, int slot) {
         assert referenceCount == 0 : referenceCount;
         System.arraycopy(slots, slot, entries, position, SIZE - position);

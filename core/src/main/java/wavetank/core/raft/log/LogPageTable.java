@@ -4,11 +4,11 @@ import it.unimi.dsi.fastutil.objects.ObjectArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ordered pages of one log, and a free list of the pages it released last. Any log of the same group may reuse the
- * free pages.
+ * The ordered pages of one Raft log, and a free list of pages whose last reference this log released. Any log of the
+ * same group may reuse the free pages.
  */
 final class LogPageTable {
-    /** The free list is dropped when it exceeds the pages in use by this factor. */
+    /** The free list is cleared when its size exceeds the number of pages in use by this factor. */
     private static final int MAX_FREE_RATIO = 8;
 
     private final ObjectArrayList<LogPage> pages = new ObjectArrayList<>();
@@ -28,8 +28,8 @@ final class LogPageTable {
     }
 
     /**
-     * Appends the other table's page for {@code index} if it matches the entries that start at {@code slot}. Returns
-     * whether it did.
+     * Appends the other table's page for {@code index} if its contents equal those of {@code slots} and
+     * {@code offsets}, starting at array index {@code slot}. Returns whether it did.
      */
     boolean tryShare(
             LogPageTable other, long index, @Nullable EntryBatch[] slots, @Nullable CommitOffsets offsets, int slot) {
@@ -41,7 +41,8 @@ final class LogPageTable {
     }
 
     /**
-     * Appends a page with the entries that start at {@code slot}, reusing a free page of {@code donor} if it has one.
+     * Appends a page filled from {@code slots} and {@code offsets}, starting at array index {@code slot}. Reuses a page
+     * from the free list of {@code freePageSource} if there is one.
      */
     void add(LogPageTable donor, long index, @Nullable EntryBatch[] slots, @Nullable CommitOffsets offsets, int slot) {
         LogPage page = donor.hasFreePage() ? donor.freePages.pop() : new LogPage();

@@ -8,12 +8,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The write-ahead log of one member. For each index from {@code first} to {@code last} it stores the entry batch, its
- * term and the commit index that was sent with it. An empty log remembers the index from which it continues.
+ * The write-ahead log of one member of a Raft group. For each index from {@code first} to {@code last} it stores the
+ * entry batch, its term and the commit index that was sent with it. An empty log remembers the index from which it
+ * continues.
  *
- * <p>Batches are shared between members and terms are run-length encoded. Recent entries are kept in a private slot
- * array; older ones move to pages that the logs of a group share (see {@link #moveToPages}). Byte counts are those that
- * the NATS store would report.
+ * <p>Batches are shared between members and terms are run-length encoded. Recent entries are kept in this log's own
+ * array, one per slot; older ones move to fixed-size pages that the logs of a group share (see {@link #moveToPages}).
+ * Byte counts are those that the NATS store would report.
  */
 public final class RaftLog {
     /** The owner of a log whose pages other replicas may share. */
@@ -42,18 +43,24 @@ public final class RaftLog {
     /** The number of entries, starting at {@link #first}, that are stored in pages. */
     private int pagedCount;
 
-    /** Null until the first entry is paged. */
+    /** Null until the first entry is moved to a page. */
     private @Nullable LogPageTable pages;
 
-    /** The entries after the paged ones. Paging and compaction shift the remaining entries to the front. */
+    /**
+     * The entries that follow those stored in pages. Moving entries to pages and compaction both shift the remaining
+     * entries to the front.
+     */
     private @Nullable EntryBatch[] slots = new EntryBatch[MIN_SLOTS];
 
-    /** Commit offsets by slot, or null while all are 0. */
+    /**
+     * For each slot, {@code index - 1} minus the commit index that was sent with the entry; null while all these
+     * offsets are 0.
+     */
     private @Nullable CommitOffsets commitOffsets;
 
     /**
-     * Start index and term of the latest run of equal terms, which serves most lookups. The oldest run also covers the
-     * predecessor of {@link #first}.
+     * Start index and term of the latest run of entries with the same term. Most lookups fall into this run. The oldest
+     * run also covers the index before {@link #first}.
      */
     private long runStart;
 
@@ -114,7 +121,7 @@ public final class RaftLog {
         return index == 1 ? 0 : term(index - 1);
     }
 
-    /** Returns the term at an index that is covered by a run. */
+    /** Returns the term at {@code index}, which must be in the log or directly precede it. */
     private long term(long index) {
         return index >= runStart ? runTerm : olderTerm(index);
     }
@@ -220,8 +227,8 @@ public final class RaftLog {
     }
 
     /**
-     * Saves the durable entries that a truncation is about to remove, ahead of those saved by earlier unsynced
-     * truncations.
+     * Saves the durable entries that a truncation is about to remove, so that they can be restored after a power
+     * failure. They are placed before those saved by earlier unsynced truncations.
      */
     private void rememberTail(long index) {
         long from = Math.max(index + 1, first);
@@ -246,8 +253,8 @@ public final class RaftLog {
     }
 
     /**
-     * Returns whether an appended entry is among the first {@code survivingWrites} unsynced writes. An unsynced
-     * truncation counts as the first write.
+     * Returns whether the first {@code survivingWrites} unsynced writes, which survive a power failure, include an
+     * appended entry. An unsynced truncation counts as the first write.
      */
     public boolean keepsUnsyncedEntry(long survivingWrites) {
         return survivingWrites > (truncatedTail == null ? 0 : 1);
@@ -279,7 +286,7 @@ public final class RaftLog {
         return lost;
     }
 
-    /** Restores the entries of a truncation that did not reach the disk. */
+    /** Restores the entries removed by a truncation that did not reach the disk. */
     private void restore(TruncatedTail tail) {
         long prevIndex = tail.from - 1;
         truncateAfter(prevIndex);
@@ -323,7 +330,10 @@ public final class RaftLog {
         return truncatedTail != null && truncatedTail.from + truncatedTail.entries.size() - 1 > index;
     }
 
-    /** Drops a prefix. Recomputes the byte count from the dropped or the remaining entries, whichever are fewer. */
+    /**
+     * Removes the entries up to and including {@code index}. Recomputes the byte count from the removed or the
+     * remaining entries, whichever are fewer.
+     */
     private void dropUpTo(long index) {
         int dropped = (int) (index + 1 - first);
         bytes = dropped > last - index ? bytesOf(index + 1, last) : bytes - bytesOf(first, index);
@@ -395,7 +405,7 @@ public final class RaftLog {
         commitOffsets = commitOffsets == null ? null : commitOffsets.resized(capacity);
     }
 
-    /** Returns the slot of {@code index}; negative if the entry is paged. */
+    /** Returns the position of {@code index} in {@link #slots}, which is negative if the entry is stored in a page. */
     private int slot(long index) {
         return (int) (index - first) - pagedCount;
     }
@@ -403,7 +413,8 @@ public final class RaftLog {
     // ---- pages
 
     /**
-     * Moves the entries before the page of {@code index} to pages, unless that would shift more entries than it frees.
+     * Moves all entries that precede the page containing {@code index} from the slot array to pages. Does nothing if
+     * more entries would remain in the array, and have to be shifted, than would be moved out.
      *
      * @param group the replicas whose pages may be shared
      */

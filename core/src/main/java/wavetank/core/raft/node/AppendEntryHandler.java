@@ -9,10 +9,11 @@ import wavetank.core.raft.log.EntryBatch;
 import wavetank.core.raft.state.ElectionTimer;
 
 /**
- * Handles append entries (NATS {@code processAppendEntry}). The order of the checks matches NATS and is significant.
+ * Handles incoming AppendEntries messages (NATS {@code processAppendEntry}). The order of the checks matches NATS and
+ * is significant.
  *
- * <p>A <em>live</em> entry is broadcast to the whole group; a <em>catch-up</em> entry is sent to this node's catch-up
- * inbox.
+ * <p>As in NATS, one such message is called an append entry and occupies at most one log index. A <em>live</em> entry
+ * is broadcast to the whole group; a <em>catch-up</em> entry is sent only to this node's catch-up inbox.
  */
 final class AppendEntryHandler {
     private AppendEntryHandler() {}
@@ -133,8 +134,8 @@ final class AppendEntryHandler {
     }
 
     /**
-     * Returns true if the entry must be dropped because the apply backlog is too large. NATS calls this state "quorum
-     * paused", because the follower stops acknowledging entries.
+     * Returns true if the entry must be dropped because the node is overrun, that is, has too many committed but
+     * unapplied entries. NATS calls this state "quorum paused", because the follower stops acknowledging entries.
      */
     private static boolean dropIfOverrun(RaftState node, RaftEffects out) {
         boolean overrun = node.overrun.isOverrun(node.progress.effectiveCommit() - node.progress.effectiveApplied());
@@ -199,7 +200,10 @@ final class AppendEntryHandler {
         }
     }
 
-    /** Applies the effects that control entries have before they are committed. Also called during log replay. */
+    /**
+     * Applies the effects that membership changes and leadership transfers have as soon as they are stored, before they
+     * are committed. Also called during log replay.
+     */
     static void onControlEntriesStored(RaftState node, long now, EntryBatch entries, boolean live, RaftEffects out) {
         for (int i = 0; i < entries.entryCount(); i++) {
             Entry entry = entries.entry(i);
@@ -213,7 +217,7 @@ final class AppendEntryHandler {
         }
     }
 
-    /** Handles a leadership transfer to this node. A paused node campaigns when it resumes. */
+    /** Handles a leadership transfer to this node. If applying is paused, the node campaigns when applying resumes. */
     private static void onLeadershipTransfer(RaftState node, long now) {
         if (node.isPaused()) {
             node.markTransferTarget();

@@ -16,9 +16,9 @@ import wavetank.core.raft.storage.RaftSnapshot;
 /**
  * Sends missing entries to followers that request a catch-up (NATS {@code catchupFollower}, {@code runCatchup}).
  *
- * <p>A catch-up is sent in bursts of 2 MiB up to a fixed last index. The follower does not acknowledge catch-up
- * entries, so a larger gap takes several rounds: the leader sends one burst and times out after 2 s, and the follower
- * requests a new catch-up.
+ * <p>A catch-up ends at the index that was the leader's last when it started, and at most 2 MiB of it may be
+ * unacknowledged. The follower does not acknowledge catch-up entries, so a larger gap takes several rounds: the leader
+ * sends one 2 MiB burst and times out after 2 s, and the follower requests a new catch-up.
  */
 final class CatchupHandler {
     private CatchupHandler() {}
@@ -131,8 +131,8 @@ final class CatchupHandler {
     }
 
     /**
-     * Ends a catch-up, whether it completed or timed out. As in NATS, a non-member is then proposed for addition even
-     * if it was removed earlier.
+     * Ends a catch-up, whether it completed or timed out. As in NATS, if the follower is not a member and no desired
+     * peer set is configured, the leader then proposes to add it, even if it was removed earlier.
      */
     private static void finish(RaftState node, long now, CatchupSession session, RaftEffects out) {
         node.leaderState.endCatchup(session);

@@ -118,7 +118,9 @@ final class CommitHandler {
         node.electionTimer.fireAt(now + ElectionTimer.OBSERVER_DELAY);
     }
 
-    /** Commits what was deferred while paused (NATS {@code ResumeApply}). */
+    /**
+     * Resumes committing and advances to the highest commit index received during the pause (NATS {@code ResumeApply}).
+     */
     static void resume(RaftState node, long now, RaftEffects out) {
         if (!node.isPaused() || node.role() == Role.CLOSED) {
             return;
@@ -132,8 +134,8 @@ final class CommitHandler {
     }
 
     /**
-     * Pauses the node and rewinds it to its snapshot (NATS {@code DrainAndReplaySnapshot}). Returns false if there is
-     * none.
+     * Pauses applying and resets the commit index to the node's snapshot, which the state machine then restores (NATS
+     * {@code DrainAndReplaySnapshot}). Returns false if there is no readable snapshot or the node is closed.
      */
     static boolean rewindToSnapshot(RaftState node, long now, RaftEffects out) {
         RaftSnapshot snapshot = node.storage.readableSnapshot();

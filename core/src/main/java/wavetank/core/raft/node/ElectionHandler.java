@@ -13,7 +13,7 @@ import wavetank.core.raft.state.ElectionTimer;
  * Leader election: election timeouts, vote requests and vote counting.
  *
  * <p>Like nats-server, this implementation has no pre-vote and no leader lease, so any vote request with a higher term
- * deposes the leader.
+ * makes the leader step down.
  */
 final class ElectionHandler {
     /** NATS {@code switchToCandidate}: minimum time between two lost-quorum notifications. */
@@ -125,7 +125,8 @@ final class ElectionHandler {
 
     private static void countVote(RaftState node, long now, int voter, boolean emptyLog, RaftEffects out) {
         node.members.recordContact(voter, now);
-        // NATS shouldCountVoteFromPeer: non-members count while the peer set is incomplete.
+        // NATS shouldCountVoteFromPeer: votes from non-members count while this node knows fewer peers than the cluster
+        // size.
         if (node.members.contains(voter) || !node.members.isComplete()) {
             node.tally.record(node.term(), voter, emptyLog);
         }
@@ -140,8 +141,8 @@ final class ElectionHandler {
     }
 
     /**
-     * Returns whether votes from peers with empty logs can elect this node. In the {@code textbook} profile, they can
-     * only if its own log is empty too.
+     * Returns whether votes from peers with empty logs can elect this node. In the {@code textbook} profile, which
+     * guards against log loss, they can only do so if this node's log is also empty.
      */
     private static boolean canWinWithEmptyVotes(RaftState node) {
         return node.lastIndex() == 0 || !node.profile().guardsAgainstLogLoss();

@@ -11,11 +11,12 @@ import wavetank.core.raft.log.EntryBatch;
 import wavetank.core.raft.log.RaftLog;
 
 /**
- * A host's handle to a group member, which is either an active {@link RaftNode} or a much smaller quiesced
- * representation (see {@link Quiescence}).
+ * A Raft group member as seen by the server that hosts it. The member is either an active {@link RaftNode} or, while
+ * its group is idle, a much smaller quiesced representation (see {@link Quiescence}).
  *
  * <p>The {@link RaftView} is the same in both states and reading it does not wake the member, so other components may
- * keep a reference to it. The host implements {@link SkippedHeartbeats}.
+ * keep a reference to it. Subclasses implement {@link SkippedHeartbeats}, which describes the heartbeats that are not
+ * simulated while the group is quiesced.
  */
 public abstract class HostedNode implements RaftView, SkippedHeartbeats {
     /**

@@ -38,7 +38,10 @@ final class LeaderHandler {
         return true;
     }
 
-    /** Returns whether this node is the leader of {@code term} and is not overrun (NATS {@code proposeLocked}). */
+    /**
+     * Returns whether this node is the leader of {@code term} and may accept a proposal (NATS {@code proposeLocked}). A
+     * leader with too many uncommitted or unapplied entries steps down instead.
+     */
     private static boolean acceptsProposal(RaftState node, long now, long term, RaftEffects out) {
         return node.role() == Role.LEADER && term == node.term() && !stepDownIfOverrun(node, now, out);
     }
@@ -55,8 +58,8 @@ final class LeaderHandler {
     }
 
     /**
-     * Steps down if the leader is overrun, and returns whether it did. Leadership is not transferred, because the
-     * followers are probably overrun too.
+     * Steps down if the leader is overrun (see {@link #isOverrun}), and returns whether it did. Leadership is not
+     * transferred, because the followers are probably overrun too.
      */
     private static boolean stepDownIfOverrun(RaftState node, long now, RaftEffects out) {
         if (!node.profile().protectsFromOverrun() || !isOverrun(node)) {
@@ -98,8 +101,8 @@ final class LeaderHandler {
     }
 
     /**
-     * Counts an acknowledgement if it is for an entry of the current term. It does not count for earlier indexes (NATS
-     * {@code trackResponse}; Raft §5.4.2).
+     * Counts an acknowledgement if it is for an entry of the current term. It counts only for the index that it names,
+     * not for earlier ones (NATS {@code trackResponse}; Raft §5.4.2).
      */
     private static void onAck(RaftState node, long now, Message ack, RaftEffects out) {
         int peer = ack.from;
@@ -120,8 +123,9 @@ final class LeaderHandler {
     }
 
     /**
-     * Helps a peer that is recovering from log loss and therefore needs to observe a new commit. An idle leader appends
-     * an entry for it, at most once per heartbeat interval.
+     * Handles an acknowledgement of index 0, which comes from a peer that is recovering from log loss. That peer must
+     * observe a new commit to finish its recovery, so an idle leader appends an entry, at most once per heartbeat
+     * interval.
      */
     private static void onRecoveringPeer(RaftState node, long now, RaftEffects out) {
         if (node.profile().guardsAgainstLogLoss()
@@ -159,7 +163,7 @@ final class LeaderHandler {
 
     // ---- timers
 
-    /** Fires the timers that are due. If one of them ends the leadership, the others are cancelled. */
+    /** Fires the timers that are due. If one of them makes the node step down, the others are cancelled. */
     static void onTick(RaftState node, long now, RaftEffects out) {
         CatchupHandler.onTick(node, now, out);
         if (node.leaderState.pollHeartbeat(now)) {

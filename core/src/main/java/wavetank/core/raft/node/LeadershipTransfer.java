@@ -10,7 +10,7 @@ import wavetank.core.raft.Role;
 import wavetank.core.raft.log.Entry;
 import wavetank.core.raft.log.EntryBatch;
 
-/** Steps down in favor of another peer (NATS {@code StepDown}). */
+/** Makes a leader step down and transfer its leadership to another peer (NATS {@code StepDown}). */
 final class LeadershipTransfer {
     /** A peer is healthy if it was in contact within this many heartbeat intervals. */
     private static final int HEALTHY_HEARTBEATS = 3;

@@ -7,10 +7,11 @@ import wavetank.core.raft.Role;
 import wavetank.core.raft.storage.RaftSnapshot;
 
 /**
- * Handles an append entry that does not follow the node's last entry (NATS {@code processAppendEntry}; Raft §5.3).
+ * Handles an append entry that does not directly follow the node's last entry (NATS {@code processAppendEntry}; Raft
+ * §5.3).
  *
- * <p>The only response it sends is a catch-up request, because an acknowledgement would count for entries that the node
- * does not have.
+ * <p>The only response it sends is a catch-up request, because the leader would treat an acknowledgement as confirming
+ * entries that the node does not have.
  */
 final class LogConflictResolver {
     private LogConflictResolver() {}

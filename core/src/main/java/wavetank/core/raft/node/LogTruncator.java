@@ -10,8 +10,9 @@ final class LogTruncator {
     private LogTruncator() {}
 
     /**
-     * Truncates the log so that it ends at {@code term} and {@code index} (NATS {@code truncateWAL}). Reverts a later
-     * membership change and lowers the commit, processed and applied indexes. The node's current term does not change.
+     * Truncates the log so that it ends at {@code term} and {@code index} (NATS {@code truncateWAL}). Reverts a pending
+     * membership change whose entry is removed, and lowers the commit, processed and applied indexes. The node's
+     * current term does not change.
      */
     static void truncate(RaftState node, long now, long term, long index, RaftEffects out) {
         if (!node.tryWrite(WriteKind.LOG, out)) {

@@ -21,9 +21,9 @@ final class MembershipHandler {
     }
 
     /**
-     * Requests an addition. In the {@code textbook} profile this only clears the peer's removal mark; the peer is added
-     * once it has caught up (Raft dissertation §4.2.1), because members whose votes do not count yet could block
-     * elections.
+     * Requests the addition of a peer. The NATS profiles propose it immediately. The {@code textbook} profile only
+     * clears the record that the peer was recently removed, and adds the peer once it has caught up (Raft dissertation
+     * §4.2.1), because members whose votes do not count yet could block elections.
      */
     static MembershipResult requestAdd(RaftState node, long now, int peer, RaftEffects out) {
         if (node.role() != Role.LEADER || !node.profile().guardsAgainstLogLoss() || node.members.contains(peer)) {

@@ -16,7 +16,8 @@ final class NodeRecovery {
         assert !storage.needsBootstrap() : "storage has no peer set";
         boolean isNew = node.isInitializing();
         storage.load(node.profile().discardsCorruptReplicas());
-        // A stored vote for an unknown peer is restored as a self-vote, which also blocks all other candidates.
+        // A stored vote for an unknown peer is restored as a vote for this node, so that it cannot vote for anyone else
+        // in this term.
         node.restoreTermAndVote(now, storage.term(), storage.hasVotedForUnknownPeer() ? node.self() : storage.vote());
         storage.openLog();
         if (storage.isSnapshotCorrupt() && !handleCorruptSnapshot(node, out)) {
@@ -100,7 +101,10 @@ final class NodeRecovery {
         }
     }
 
-    /** Starts log loss recovery if the log was discarded, or is empty although the node is not a founding member. */
+    /**
+     * Starts log loss recovery if the log was discarded, or if it is empty although the node was not one of the group's
+     * original members. Only profiles that guard against log loss do this.
+     */
     private static void detectLogLoss(RaftState node, long now, boolean isNew) {
         RaftStorage storage = node.storage;
         if (isNew && !node.isScalingUp()) {

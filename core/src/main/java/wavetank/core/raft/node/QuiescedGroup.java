@@ -5,8 +5,8 @@ import wavetank.core.raft.RaftTimings;
 import wavetank.core.raft.log.RaftLog;
 
 /**
- * The immutable state that all members of a quiesced group share, including the leader's timers. Per-member state is in
- * {@link QuiescedNode}.
+ * The immutable state that all members of a quiesced group (an idle group whose heartbeats are not simulated) share,
+ * including the leader's timers. Per-member state is in {@link QuiescedNode}.
  */
 public final class QuiescedGroup {
     final int group;
@@ -15,7 +15,7 @@ public final class QuiescedGroup {
     final byte leader;
     final long term;
 
-    /** The last index. It belongs to {@link #term} and is committed and applied on every member. */
+    /** The last log index. Its entry has the term {@link #term} and is committed and applied on every member. */
     final long index;
 
     final long peers;
@@ -31,7 +31,10 @@ public final class QuiescedGroup {
 
     final long voters;
 
-    /** The time at which the leader counted its own vote, which is its last contact with itself. */
+    /**
+     * The time at which the leader counted its own vote. {@code lastContact} returns this time for the leader's own
+     * peer id.
+     */
     final long campaignedAt;
 
     final long leaderSince;

@@ -15,14 +15,16 @@ import wavetank.core.raft.storage.RaftSnapshot;
 import wavetank.core.raft.storage.RaftStorage;
 
 /**
- * The compact, immutable form of a quiesced node and its {@link RaftStorage}.
+ * The compact, immutable form of a quiesced node (a member of an idle group whose heartbeats are not simulated) and its
+ * {@link RaftStorage}.
  *
  * <p>It holds the state that cannot be derived from the {@link QuiescedGroup} or from the current time. Every node or
  * storage field that can vary in an idle group must be saved in one of these two classes.
  */
 final class QuiescedNode {
     /**
-     * State that has its default value on most members, which then share {@link #NONE}.
+     * State that rarely differs from its defaults. Members that have only default values share the instance
+     * {@link #NONE}.
      *
      * @param voters the peers that voted for a follower in its last campaign
      * @param catchup null if the node has never requested a catch-up
@@ -166,7 +168,8 @@ final class QuiescedNode {
     }
 
     /**
-     * Returns the last contact with {@code peer}: a skipped heartbeat or response, or a message from before quiescence.
+     * Returns the time of the last contact with {@code peer}: that of a skipped heartbeat or response, or of a message
+     * received before the group was quiesced.
      */
     long lastContact(int peer, SkippedHeartbeats heartbeats) {
         if (heartbeats.receivesFrom(peer)) {

@@ -6,7 +6,7 @@ import wavetank.core.raft.Role;
 import wavetank.core.raft.log.EntryBatch;
 
 /**
- * Decides when a group can be quiesced.
+ * Decides when a group can be quiesced, that is, when the simulation may skip its heartbeats.
  *
  * <p>A group is idle when the leader only sends heartbeats and the followers only respond to them. The host may then
  * stop simulating those messages: each {@link HostedNode} keeps a compact copy of its state and derives the effect of

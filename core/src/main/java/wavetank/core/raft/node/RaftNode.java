@@ -101,7 +101,8 @@ public final class RaftNode extends RaftState {
     /**
      * Queues an operation until the next {@link #flush} (NATS {@code Propose}).
      *
-     * @return false if this node is not the leader of {@code term}, or has stepped down because it is overrun
+     * @return false if this node is not the leader of {@code term}, or has stepped down because too many entries
+     *     are uncommitted or unapplied
      */
     public boolean propose(long now, long term, Operation operation, RaftEffects out) {
         return LeaderHandler.propose(this, now, term, operation, out);
@@ -134,7 +135,10 @@ public final class RaftNode extends RaftState {
         Replicator.flush(this, now, out);
     }
 
-    /** Replicates a state machine snapshot as a log entry, for a scale-up (NATS {@code SendSnapshot}). */
+    /**
+     * Replicates a state machine snapshot as a log entry, which passes the existing state to new replicas when a group
+     * is scaled up (NATS {@code SendSnapshot}).
+     */
     public void sendSnapshot(long now, StateSnapshot state, RaftEffects out) {
         if (role() != Role.CLOSED) {
             Replicator.append(this, now, EntryBatch.of(new Entry.Snapshot(state)), out);
@@ -159,8 +163,8 @@ public final class RaftNode extends RaftState {
     }
 
     /**
-     * Records that the state machine has processed all entries up to {@code index}, but could restart only from
-     * {@code appliedIndex} (NATS {@code Processed}).
+     * Records that the state machine has processed all entries up to {@code index}, but that only those up to
+     * {@code appliedIndex} are safely stored and may be compacted (NATS {@code Processed}).
      */
     public void processed(long now, long index, long appliedIndex, RaftEffects out) {
         CommitHandler.onProcessed(this, now, index, appliedIndex, out);
@@ -176,7 +180,8 @@ public final class RaftNode extends RaftState {
     }
 
     /**
-     * Pauses and redelivers the last snapshot (NATS {@code DrainAndReplaySnapshot}). The caller must resume later.
+     * Pauses applying and delivers the last snapshot to the state machine again (NATS {@code DrainAndReplaySnapshot}).
+     * The caller must call {@link #resumeApply} later.
      *
      * @return false if there is no readable snapshot
      */
@@ -204,11 +209,11 @@ public final class RaftNode extends RaftState {
     // ---- leadership
 
     /**
-     * Transfers leadership to {@code preferred} if that peer is healthy, otherwise to any healthy peer (NATS
-     * {@code StepDown}).
+     * Transfers leadership to {@code preferred} if that peer is healthy (online and recently in contact), otherwise to
+     * any healthy peer (NATS {@code StepDown}).
      *
      * @param preferred a peer or {@link #NO_PEER}
-     * @param online the servers that are not marked offline in this server's node table
+     * @param online the set of servers that this server does not consider offline
      * @return false if this node is not the leader
      */
     public boolean stepDown(long now, int preferred, long online, RaftEffects out) {
@@ -230,7 +235,7 @@ public final class RaftNode extends RaftState {
 
     /**
      * Proposes the addition of a peer if this node is the leader (NATS {@code ProposeAddPeer}). The profile determines
-     * when it takes effect; {@code textbook} waits until the peer has caught up.
+     * when it takes effect; the {@code textbook} profile waits until the peer has caught up.
      */
     public MembershipResult proposeAddPeer(long now, int peer, RaftEffects out) {
         return MembershipHandler.requestAdd(this, now, peer, out);
@@ -242,8 +247,9 @@ public final class RaftNode extends RaftState {
     }
 
     /**
-     * Overwrites the local peer set without going through the log (NATS {@code UpdateKnownPeers}). In {@code textbook}
-     * it only sets the desired peers.
+     * Overwrites the local peer set without going through the log (NATS {@code UpdateKnownPeers}). With the
+     * {@code textbook} profile it only sets the desired peer set, which the leader then reaches through membership
+     * changes in the log.
      */
     public void updateKnownPeers(long now, long peers, RaftEffects out) {
         protocol.updateKnownPeers(this, now, peers, out);

@@ -108,7 +108,7 @@ public abstract class RaftState implements RaftView {
 
     // ---- role transitions
 
-    /** Changes the role. This is the only assignment to it; {@link TransitionReason} lists the legal transitions. */
+    /** Changes the role. No other method assigns the role; {@link TransitionReason} lists the legal transitions. */
     private void transitionTo(Role newRole, TransitionReason reason) {
         assert reason.allows(role, newRole) : "illegal transition " + role + " -> " + newRole + " on " + reason;
         role = newRole;
@@ -118,7 +118,8 @@ public abstract class RaftState implements RaftView {
     }
 
     /**
-     * Starts the next term as a candidate (NATS {@code switchToCandidate}). Returns false if it cannot be persisted.
+     * Starts the next term as a candidate (NATS {@code switchToCandidate}). Returns false if the term cannot be
+     * persisted.
      */
     boolean becomeCandidate(long now, RaftEffects out) {
         adoptTerm(term + 1);
@@ -129,7 +130,10 @@ public abstract class RaftState implements RaftView {
         return persistVote(out);
     }
 
-    /** Becomes the leader (NATS {@code switchToLeader}). The caller must append the entry at {@code firstIndex}. */
+    /**
+     * Becomes the leader (NATS {@code switchToLeader}). The caller must then append the first entry of the term, at
+     * {@code firstIndexOfTerm}.
+     */
     void becomeLeader(long now, long firstIndex, RaftEffects out) {
         transferTarget = false;
         if (logLossRecovery != null) {
@@ -141,7 +145,10 @@ public abstract class RaftState implements RaftView {
         leaderState.activate(now, firstIndex);
     }
 
-    /** Announces leadership to the state machine, which has processed the first entry of the term. */
+    /**
+     * Notifies the state machine that this node is the leader. Called once the state machine has processed the first
+     * entry of the term.
+     */
     void announceLeadership(long now, RaftEffects out) {
         leaderState.announce(now);
         out.leadershipChanged(true, term);
@@ -383,14 +390,17 @@ public abstract class RaftState implements RaftView {
         return logLossRecovery != null;
     }
 
-    /** Starts recovery from log loss. The flag is persisted, so a restart does not end the recovery. */
+    /** Starts recovery from log loss. The loss is recorded in the storage, so a restart does not end the recovery. */
     void startLogLossRecovery(long now) {
         storage.markLogLost();
         initializing = false;
         logLossRecovery = new LogLossRecovery(now, timings, !members.contains(self));
     }
 
-    /** Advances an active recovery after a live entry that follows {@code prevIndex} was accepted. */
+    /**
+     * Advances an active log loss recovery after this node has accepted a broadcast (not catch-up) append entry that
+     * follows {@code prevIndex}.
+     */
     void advanceLogLossRecovery(long now, long prevIndex) {
         if (logLossRecovery != null && logLossRecovery.onLiveEntry(this, now, prevIndex)) {
             completeLogLossRecovery();
@@ -418,7 +428,7 @@ public abstract class RaftState implements RaftView {
         observer |= scaleUp;
     }
 
-    /** Restores a woken node's role. The caller restores the timers. */
+    /** Restores the role of a node that is rebuilt from its quiesced form. The caller restores the timers. */
     void restoreRole(int savedLeader, boolean savedScaleUp) {
         leader = (byte) savedLeader;
         hadLeader = true;
@@ -627,12 +637,15 @@ public abstract class RaftState implements RaftView {
         return outOfResources;
     }
 
-    /** Returns whether the node drops entries because its state machine lags too far (raftz {@code overrun}). */
+    /**
+     * Returns whether the node drops incoming entries because its state machine is too far behind (the {@code overrun}
+     * field of the NATS {@code /raftz} endpoint).
+     */
     public boolean isOverrun() {
         return overrun.isQuorumPaused();
     }
 
-    /** Returns how often the node has been overrun, as follower or leader. */
+    /** Returns how often the node, as follower or leader, has exceeded the limit on its backlog of entries. */
     public int overrunCount() {
         return overrun.overrunCount();
     }

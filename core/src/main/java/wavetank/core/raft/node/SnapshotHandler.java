@@ -96,7 +96,7 @@ final class SnapshotHandler {
     }
 
     /**
-     * Installs a snapshot that replaces all local state up to the message's previous index (NATS
+     * Installs a snapshot from the leader, which replaces all local state up to the message's {@code prevIndex} (NATS
      * {@code processAppendEntry}).
      */
     static void installFromLeader(RaftState node, long now, Message message, RaftEffects out) {
@@ -119,7 +119,8 @@ final class SnapshotHandler {
         node.progress.setCommit(index);
         node.progress.setPendingSnapshotEntry(0);
         node.resetInitializing(now);
-        // As in NATS, the catch-up is signalled before the node's first snapshot, but after one that replaces another.
+        // As in NATS, the state machine is notified of the catch-up before it receives the snapshot if this is the
+        // node's first snapshot, and afterwards otherwise.
         if (hadSnapshot) {
             out.snapshotReceived(index);
             node.signalCatchup(out);

@@ -44,7 +44,7 @@ class SpeculativeMembershipProtocol implements MembershipProtocol {
 
     /**
      * Appends an addition (NATS {@code sendMembershipChange}). A single-node group commits it before the new peer
-     * counts.
+     * counts towards the quorum.
      */
     private static void appendAdd(RaftState node, long now, int peer, RaftEffects out) {
         node.members.beginChange(node.lastIndex() + 1, peer, false);
@@ -58,8 +58,8 @@ class SpeculativeMembershipProtocol implements MembershipProtocol {
     }
 
     /**
-     * Appends a removal (NATS {@code sendMembershipChange}). The peer stops counting immediately, even if it is the
-     * leader.
+     * Appends a removal (NATS {@code sendMembershipChange}). The peer immediately stops counting towards the quorum,
+     * even if it is the leader.
      */
     private static void appendRemove(RaftState node, long now, int peer, RaftEffects out) {
         node.members.beginChange(node.lastIndex() + 1, peer, true);

@@ -55,7 +55,8 @@ final class TextbookMembershipProtocol extends SpeculativeMembershipProtocol {
 
     /**
      * A peer whose removal is pending may campaign, because it may have the only up-to-date log (Raft dissertation
-     * §4.2.2). In a group with desired peers, a removed peer may not.
+     * §4.2.2). Once the removal is committed, it may no longer campaign if the state machine has assigned a desired
+     * peer set to the group.
      */
     @Override
     public boolean canCampaign(RaftState node) {
@@ -69,7 +70,10 @@ final class TextbookMembershipProtocol extends SpeculativeMembershipProtocol {
         node.admission.setDesiredPeers(peers);
     }
 
-    /** In a group with desired peers, the removed leader becomes a follower because it may be added again. */
+    /**
+     * If the state machine has assigned a desired peer set, the removed leader becomes a follower instead of closing,
+     * because it may be added again.
+     */
     @Override
     public boolean onLeaderRemoved(RaftState node, long now, RaftEffects out) {
         if (node.admission.hasDesiredPeers()) {

@@ -13,7 +13,10 @@ enum TransitionReason {
     ELECTION_TIMEOUT(CANDIDATE, FOLLOWER, CANDIDATE),
     ELECTION_WON(LEADER, CANDIDATE),
 
-    /** A quiesced leader is rebuilt from a new node, which starts as a follower. */
+    /**
+     * The leader of a quiesced (idle) group is rebuilt as a new node object, which starts as a follower and resumes
+     * leading without an election.
+     */
     WOKEN(LEADER, FOLLOWER),
 
     HIGHER_TERM(FOLLOWER, CANDIDATE, LEADER),

@@ -3,8 +3,8 @@ package wavetank.core.raft.state;
 import java.util.Arrays;
 
 /**
- * The peers that have acknowledged each uncommitted index, kept as a ring of peer bit sets. Acknowledgements are not
- * cumulative: acknowledging index 10 does not count for index 9 (NATS {@code trackResponse}).
+ * The peers that have acknowledged each uncommitted index, kept as a ring buffer with one bit set of peers per index.
+ * Acknowledgements are not cumulative: acknowledging index 10 does not count for index 9 (NATS {@code trackResponse}).
  */
 public final class AckTracker {
     private static final long[] EMPTY = {};

@@ -1,10 +1,11 @@
 package wavetank.core.raft.state;
 
 /**
- * How far a node's log is committed, processed, applied and covered by a snapshot.
+ * The indexes up to which a node's log is committed, processed, applied and covered by a snapshot.
  *
- * <p>NATS distinguishes <em>processed</em> entries, which the state machine has seen, from <em>applied</em> entries,
- * from which it could restart.
+ * <p>NATS distinguishes <em>processed</em> from <em>applied</em> entries. An entry is processed once the state machine
+ * has handled it. It is applied once its effect is also safely stored, so that it need not be replayed after a restart
+ * and may be compacted.
  */
 public final class ApplyProgress {
     private long commit;
@@ -14,7 +15,7 @@ public final class ApplyProgress {
     private long snapshotIndex;
     private boolean paused;
 
-    /** The commit index received while paused (NATS {@code hcommit}), or 0. */
+    /** The leader's commit index that was received while applying was paused (NATS {@code hcommit}), or 0. */
     private long deferredCommit;
 
     private long pendingSnapshotEntry;
@@ -23,7 +24,10 @@ public final class ApplyProgress {
         return commit;
     }
 
-    /** Sets the commit index. It decreases only when the node is rewound to a snapshot. */
+    /**
+     * Sets the commit index. Callers lower it only to make the state machine restore the node's snapshot and apply the
+     * later entries again.
+     */
     public void setCommit(long index) {
         commit = index;
     }
@@ -115,7 +119,7 @@ public final class ApplyProgress {
         deferredCommit = highestKnownCommit();
     }
 
-    /** Records a commit index to act on when the pause ends. */
+    /** Records the index up to which entries will be committed when the pause ends. */
     public void deferCommit(long index) {
         assert paused : "not paused";
         deferredCommit = index;

@@ -24,7 +24,10 @@ public final class CatchupSession {
     private long outstandingBytes;
     private long timeoutAt;
 
-    /** Acknowledged indexes, which no longer count as outstanding. Never iterated. */
+    /**
+     * Acknowledged indexes, which no longer count as outstanding. The set is never iterated, so its order cannot affect
+     * determinism.
+     */
     private @Nullable LongOpenHashSet acknowledged;
 
     /** The next session in the leader's list. */
@@ -81,7 +84,10 @@ public final class CatchupSession {
         outstandingBytes += bytes;
     }
 
-    /** Releases the bytes of an acknowledged entry, unless this session did not send it or has already released it. */
+    /**
+     * Subtracts the size of an acknowledged entry from the outstanding bytes, unless this session did not send the
+     * entry or it was already acknowledged.
+     */
     public void recordAck(long index, int bytes) {
         if (index < firstIndex || index > sentIndex) {
             return;

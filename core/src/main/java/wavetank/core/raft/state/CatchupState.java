@@ -4,10 +4,11 @@ import static wavetank.core.kernel.Micros.SECOND;
 
 /**
  * Follower-side state of a catch-up (NATS {@code catchupState}). During a catch-up the follower drops live append
- * entries and accepts only those sent to its inbox. It stores and commits them but does not acknowledge them.
+ * entries (those broadcast to the whole group) and accepts only entries sent to its catch-up inbox. It stores and
+ * commits these but does not acknowledge them.
  */
 public final class CatchupState {
-    /** NATS {@code catchupStalled}: a catch-up is stalled after 2 s without a new last index. */
+    /** NATS {@code catchupStalled}: a catch-up is stalled if the follower's last index has not changed for 2 s. */
     private static final long STALL_TIMEOUT = 2 * SECOND;
 
     private boolean active;
@@ -76,8 +77,8 @@ public final class CatchupState {
     }
 
     /**
-     * Returns whether the node listens on an inbox. It still does after a catch-up completes, but not after one is
-     * cancelled.
+     * Returns whether the node accepts entries sent to the given inbox. An inbox stays open after its catch-up
+     * completes, but not after it is cancelled.
      */
     public boolean acceptsInbox(long destinationInbox) {
         return destinationInbox == completedInbox || isActiveInbox(destinationInbox);

@@ -33,7 +33,10 @@ public final class ElectionTimer {
     private final int group;
     private final int self;
 
-    /** The deadline or, if negative, the complement of the last reset time. */
+    /**
+     * The deadline or, if negative, the bitwise complement of the last reset time, in which case the random timeout has
+     * not been drawn yet.
+     */
     private long encodedDeadline = NEVER;
 
     public ElectionTimer(RaftTimings timings, RandomSource random, int group, int self) {

@@ -23,7 +23,10 @@ public final class LeaderState {
     private boolean announced;
     private long announcedAt;
 
-    /** The index whose processing announces leadership (NATS {@code aflr}), or 0 if no announcement is pending. */
+    /**
+     * Leadership is announced once the state machine has processed this index (NATS {@code aflr}). 0 if no announcement
+     * is pending.
+     */
     private long announceIndex;
 
     private long heartbeatAt = NEVER;
@@ -68,9 +71,10 @@ public final class LeaderState {
     }
 
     /**
-     * Restores an idle, announced leader when it wakes from quiescence.
+     * Restores the state of an announced leader when its group wakes from quiescence, an idle period whose heartbeats
+     * were not simulated.
      *
-     * @param savedQuorumCheckAt the time of the next quorum check when the group was quiesced
+     * @param savedQuorumCheckAt the time at which the next quorum check was due when the group was quiesced
      */
     public void restore(long savedAnnouncedAt, long savedQuorumCheckAt, long lastHeartbeatAt) {
         assert !active : "already leader";
@@ -153,7 +157,8 @@ public final class LeaderState {
 
     /**
      * Returns whether no entry was appended within the last heartbeat interval (NATS {@code notActive}). The comparison
-     * is {@code >=} because the NATS ticker starts just after the first entry.
+     * is {@code >=} because NATS starts its heartbeat ticker just after it appends the first entry of the term, so a
+     * full interval has passed at the first tick.
      */
     public boolean isIdle(long now) {
         return now - lastAppendAt >= timings.heartbeat();

@@ -6,8 +6,9 @@ import wavetank.core.raft.RaftView;
 /**
  * Recovery state of a member that has lost its log, used only by the {@code textbook} profile.
  *
- * <p>Such a member may have forgotten its acknowledgements and its vote, so neither counts until all of the following
- * are true. A member that joins an existing group is treated the same way.
+ * <p>Such a member may have forgotten which entries it acknowledged and for whom it voted, so its acknowledgements and
+ * votes do not count toward a quorum until all of the following are true. A member that joins an existing group is
+ * treated the same way.
  * <ul>
  *   <li>The member has caught up with a leader.
  *   <li>That leader has committed a later entry, which needed a quorum of other members.
@@ -40,8 +41,8 @@ public final class LogLossRecovery {
     }
 
     /**
-     * Advances recovery after the node accepted a live entry that follows {@code prevIndex}. Returns whether it is
-     * complete.
+     * Advances the recovery after the node has accepted the entry that follows {@code prevIndex} through normal
+     * replication rather than a catch-up. Returns whether the recovery is complete.
      */
     public boolean onLiveEntry(RaftView node, long now, long prevIndex) {
         if (prevIndex == 0 && !joining) {

@@ -15,7 +15,7 @@ import wavetank.core.raft.log.Entry;
  * needed to revert it (NATS {@code membChange}).
  */
 public final class Membership {
-    /** The result of {@link #grownAt} if the cluster has never grown. */
+    /** The result of {@link #grownAt()} if the cluster size has never increased. */
     public static final long NEVER_GROWN = -1;
 
     private static final long NO_CONTACT = RaftView.NO_CONTACT;
@@ -212,8 +212,8 @@ public final class Membership {
     }
 
     /**
-     * Returns whether only the peers in {@code contactedPeers} have a contact time, and only they have an
-     * acknowledged index. On a follower, no peer may have an acknowledged index.
+     * Returns whether no peer outside {@code contactedPeers} has a contact time or an acknowledged index. On a
+     * follower, the result is also false if any peer has an acknowledged index.
      */
     public boolean hasProgressOnlyFor(long contactedPeers, boolean isLeader) {
         for (long remaining = peers; remaining != 0; remaining &= remaining - 1) {
@@ -227,7 +227,9 @@ public final class Membership {
         return true;
     }
 
-    /** Restores the progress of a peer when the node wakes from quiescence. */
+    /**
+     * Restores the progress of a peer when an idle node, whose state was stored in compact form, becomes active again.
+     */
     public void restoreProgress(int peer, long lastContact, long replicated) {
         if (lastContact != NO_CONTACT) {
             recordContact(peer, lastContact);
@@ -294,7 +296,7 @@ public final class Membership {
     }
 
     /**
-     * Reverts the pending change after its entry was truncated.
+     * Reverts the pending change after its entry was removed by a log truncation.
      *
      * @return the peer that is a member again, or {@link RaftView#NO_PEER} if an addition was reverted
      */

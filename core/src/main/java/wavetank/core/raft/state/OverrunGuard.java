@@ -27,6 +27,7 @@ public final class OverrunGuard {
         return backlog > (quorumPaused ? RESUME_THRESHOLD : PAUSE_THRESHOLD);
     }
 
+    /** Records that this follower starts dropping entries and therefore stops contributing to the quorum. */
     public void pauseQuorum() {
         assert !quorumPaused : "already paused";
         quorumPaused = true;
@@ -46,7 +47,7 @@ public final class OverrunGuard {
         return overrunCount;
     }
 
-    /** Restores the count when the node wakes from quiescence. */
+    /** Restores the count when an idle node, whose state was stored in compact form, becomes active again. */
     public void restore(int savedOverrunCount) {
         overrunCount = savedOverrunCount;
     }

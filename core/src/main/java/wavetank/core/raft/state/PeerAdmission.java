@@ -6,8 +6,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The facts from which a leader decides whether to add a non-member that responds to it: which peers were removed
- * recently and, in the {@code textbook} profile, which peers the state machine wants in the group.
+ * The state that a leader uses to decide whether to add a non-member from which it receives a response: the recently
+ * removed peers and, in the {@code textbook} profile, the peer set assigned by the state machine.
  */
 public final class PeerAdmission {
     /** The time for which a removed peer is not added again automatically (NATS {@code peerRemoveTimeout}). */
@@ -20,7 +20,7 @@ public final class PeerAdmission {
     /** The removal time of each peer (NATS {@code removed}), or null until the first removal. */
     private long @Nullable [] removedAt;
 
-    /** Returns the peer set that the leader converges to, or 0 if none was assigned. */
+    /** Returns the target peer set of the leader's membership changes, or 0 if none was assigned. */
     public long desiredPeers() {
         return desiredPeers;
     }

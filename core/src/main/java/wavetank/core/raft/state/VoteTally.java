@@ -5,8 +5,8 @@ import wavetank.core.kernel.PeerSets;
 /**
  * The votes that a node received in its latest campaign.
  *
- * <p>Votes from peers with empty logs are counted separately. Such a peer may have lost its disk, so it cannot attest
- * that the candidate has every committed entry.
+ * <p>Votes from peers with empty logs are counted separately. Such a peer may have lost its data, so its vote does not
+ * prove that the candidate has every committed entry.
  */
 public final class VoteTally {
     private long term;
@@ -47,7 +47,10 @@ public final class VoteTally {
         return votes | emptyLogVotes;
     }
 
-    /** Restores the voters of a finished campaign when the node wakes from quiescence. */
+    /**
+     * Restores the voters of a finished campaign when an idle node, whose state was stored in compact form, becomes
+     * active again.
+     */
     public void restore(long voters) {
         assert voters() == 0 : "tally is in use";
         votes = voters;

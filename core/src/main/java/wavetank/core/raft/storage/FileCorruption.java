@@ -62,8 +62,8 @@ public sealed interface FileCorruption {
      * Flips random bits.
      *
      * @param bits the number of bits to flip
-     * @param record the 1-based record to damage in each file, counted from the end if negative, or 0 for random
-     *     records
+     * @param record the 1-based position of the record to damage in each file, counted from the end if negative, or
+     *     0 to choose a random record for each bit
      */
     record BitFlips(int bits, long record) implements FileCorruption {
         @Override
@@ -173,8 +173,8 @@ public sealed interface FileCorruption {
     }
 
     /**
-     * Redirects the last writes to the positions of random records. Both the written and the overwritten records become
-     * unreadable.
+     * Writes the most recent records to the positions of randomly chosen records. Both the misplaced and the
+     * overwritten records become unreadable.
      */
     record MisdirectedWrites(int writes) implements FileCorruption {
         @Override

@@ -17,13 +17,18 @@ final class LatentCorruption {
     @Nullable
     PeerFile corruptPeers;
 
-    /** Whether the disk lost the end of the log, which leaves no trace in the file. */
+    /**
+     * Whether entries at the end of the log were lost. Such a loss cannot be detected from the contents of the file.
+     */
     boolean logShortened;
 
-    /** The number of upcoming term and vote writes whose sync is lost. */
+    /**
+     * The number of upcoming writes of the term and vote file whose sync reports success without making the data
+     * durable.
+     */
     int lostVoteSyncs;
 
-    /** The term and vote that a power failure would restore after a lost sync, or null. */
+    /** The term and vote to which the file would revert on a power failure because a sync had no effect, or null. */
     private @Nullable TermVoteFile durableTermVote;
 
     void markUnreadable(long index) {
@@ -56,15 +61,15 @@ final class LatentCorruption {
         }
     }
 
-    /** Drops the disk's write cache, losing writes whose sync was only reported as successful. */
+    /** Drops the disk's write cache, which loses the writes whose sync reported success but had no effect. */
     void powerOff() {
         corruptTermVote = durableTermVote == null ? corruptTermVote : durableTermVote;
         durableTermVote = null;
     }
 
     /**
-     * Returns whether the term, vote and peer files are intact, the log was not shortened and no lost vote sync is
-     * pending.
+     * Returns whether the term, vote and peer files are intact, the log was not shortened, and no past or upcoming
+     * write of the term and vote is at risk from a sync that has no effect.
      */
     boolean isLimitedToUnreadableEntries() {
         return corruptTermVote == null

@@ -6,7 +6,7 @@ import java.util.function.DoubleSupplier;
 
 /**
  * Contents of a member's peer file (NATS {@code peers.idx}): 4 bytes for the cluster size, 4 for the peer count, 8 per
- * peer id and 2 for the domain extension. The file has no checksum.
+ * peer id and 2 for the NATS field {@code domainExt}. The file has no checksum.
  */
 record PeerFile(long peers, int clusterSize) {
     /** The cluster size that marks a missing file. */

@@ -10,9 +10,9 @@ import wavetank.core.raft.log.RaftLog;
  * The persistent state of one member: term, vote, peer set, log and latest snapshot. It outlives the node; a restarted
  * server creates a new node from it.
  *
- * <p>Nodes see the log as the page cache has it, and this class also tracks which writes are durable (see
- * {@link #setSyncSchedule}). Killing the process loses nothing, while {@link #powerOff} can lose unsynced writes. The
- * owner injects all other disk faults through this class.
+ * <p>A node reads the log including unsynced writes, as it would through the page cache. This class also tracks which
+ * writes are durable (see {@link #setSyncSchedule}). Killing the process loses nothing, while {@link #powerOff} can
+ * lose unsynced writes. All other disk faults are also injected through this class.
  */
 public final class RaftStorage implements RaftLog.Owner {
     private long term;
@@ -46,7 +46,10 @@ public final class RaftStorage implements RaftLog.Owner {
     /** Whether the log is file-backed rather than in memory. */
     private boolean isFileBacked = true;
 
-    /** The store's sequence number on its server, used as a key for random draws. */
+    /**
+     * The number that identifies this store among those of its server. It selects the random values that are drawn for
+     * this store.
+     */
     private int storeNumber;
 
     public RaftStorage(RaftLog log) {
@@ -81,7 +84,7 @@ public final class RaftStorage implements RaftLog.Owner {
     /**
      * Assigns this storage to a server's disk.
      *
-     * @param newNumber the store's sequence number on that server
+     * @param newNumber the number that identifies this store among those of that server
      * @param fileBacked whether the log is file-backed
      */
     public void assignToDisk(int newNumber, boolean fileBacked) {
@@ -256,7 +259,7 @@ public final class RaftStorage implements RaftLog.Owner {
         logLost = true;
     }
 
-    /** Records that the member has recovered from log loss and from now on counts like a founding member. */
+    /** Records that the member has recovered from log loss and is treated as a founding member from now on. */
     public void markLogRecovered() {
         logLost = false;
         foundingMember = true;
@@ -390,7 +393,8 @@ public final class RaftStorage implements RaftLog.Owner {
         switch (kind) {
             case LOG -> {
                 syncIfDue(now);
-                ensureCorruption(); // a node with the textbook profile detects the loss only if corruption is tracked
+                // // The textbook profile can detect the lost writes only if a LatentCorruption exists to record them.
+                ensureCorruption();
                 syncTimer.loseNext(count);
             }
             case VOTE -> ensureCorruption().lostVoteSyncs += count;
@@ -398,7 +402,10 @@ public final class RaftStorage implements RaftLog.Owner {
         }
     }
 
-    /** Returns whether the storage has no corruption, no pending lost syncs and no unrecovered log loss. */
+    /**
+     * Returns whether the storage has no corruption, no pending fault injected by {@link #loseSyncs} and no unrecovered
+     * log loss.
+     */
     public boolean isIntact() {
         return !logLost
                 && !snapshotCorrupt
@@ -407,7 +414,7 @@ public final class RaftStorage implements RaftLog.Owner {
                 && (latentCorruption == null || latentCorruption.isLimitedToUnreadableEntries());
     }
 
-    /** Returns whether the storage is intact and tracks no latent corruption or write faults, not even past ones. */
+    /** Returns whether the storage is intact and holds no record of current or past corruption or write faults. */
     public boolean isFaultFree() {
         return latentCorruption == null && writeFaults == null && isIntact();
     }

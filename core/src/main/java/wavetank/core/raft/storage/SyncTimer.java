@@ -8,13 +8,14 @@ import static wavetank.core.kernel.Micros.NEVER;
  */
 public final class SyncTimer {
     /**
-     * The time of the next sync. While the process is paused, the value is complemented and the timer does not fire.
+     * The time of the next sync. While the process is paused, the field holds the bitwise complement of that time and
+     * the timer does not fire.
      */
     private long next = NEVER;
 
     private long interval = NEVER;
 
-    /** The number of upcoming syncs that report success without persisting anything. */
+    /** The number of upcoming <em>lost</em> syncs, which report success without persisting anything. */
     private int syncsToLose;
 
     /** Replaces the schedule from {@code now} on. */
@@ -61,7 +62,10 @@ public final class SyncTimer {
         return synced;
     }
 
-    /** Returns whether at least one of the syncs due by {@code now} was not lost. */
+    /**
+     * Deducts the syncs that are due by {@code now} from the pending lost syncs, and returns whether at least one due
+     * sync took effect.
+     */
     private boolean consumeLostSyncs(long now) {
         long dueSyncs = interval == 0 ? 1 : 1 + (now - next) / interval;
         boolean synced = dueSyncs > syncsToLose;
@@ -79,7 +83,10 @@ public final class SyncTimer {
         return interval == 0;
     }
 
-    /** Returns the encoded time of the next sync, for {@link #restore}. */
+    /**
+     * Returns the time of the next sync, or its bitwise complement while the timer is paused. The value is meant for
+     * {@link #restore}.
+     */
     public long encodedNextSyncTime() {
         return next;
     }

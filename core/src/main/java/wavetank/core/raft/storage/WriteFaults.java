@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Injected write failures of one member. */
 final class WriteFaults {
-    /** The error of a write that fails through {@link #failNext}. */
+    /** The error message of a write failure that was injected with {@link #failNext}. */
     private static final String IO_ERROR = "input/output error";
 
     /** The error with which all writes fail, or null. */

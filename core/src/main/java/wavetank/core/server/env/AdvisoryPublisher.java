@@ -19,7 +19,8 @@ import wavetank.core.kernel.WallClock;
 
 /**
  * Publishes this server's advisories (NATS {@code jetstream_events.go}). An advisory is built only if its subject has a
- * subscriber, and its id comes from a separate counter, so subscribing does not affect the rest of a run.
+ * subscriber. Advisory ids are derived from a dedicated counter, so subscribing does not change any other random value
+ * in a run.
  */
 public final class AdvisoryPublisher {
 
@@ -196,8 +197,8 @@ public final class AdvisoryPublisher {
     }
 
     /**
-     * Publishes an advisory under one id in both the asset's account and the system account. Only the system account's
-     * version names the asset's account.
+     * Publishes an advisory with the same id in the account that owns the stream or consumer and in the system account.
+     * Only the copy in the system account names the owning account.
      */
     private void publishToBothAccounts(
             String account,

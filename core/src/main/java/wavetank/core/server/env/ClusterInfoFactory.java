@@ -18,7 +18,7 @@ import wavetank.core.raft.RaftView;
 
 /** Builds the {@code cluster} block of stream and consumer info responses (NATS {@code clusterInfo}). */
 public final class ClusterInfoFactory {
-    /** A replica that has been silent for longer than this is never reported as current. */
+    /** A replica with which there has been no contact for longer than this is never reported as current. */
     private static final long STALE_AFTER = 10 * SECOND;
 
     private final ServerSpec spec;
@@ -44,9 +44,9 @@ public final class ClusterInfoFactory {
     }
 
     /**
-     * Returns the block for a replicated asset.
+     * Returns the block for a replicated stream or consumer.
      *
-     * @param catchupLag number of messages that the stream's catch-up still has to send, by peer
+     * @param catchupLag returns the number of stream messages that remain to be sent to a peer that is catching up
      */
     public ClusterInfo forReplicated(RaftMember member, GroupAssignment group, IntToLongFunction catchupLag) {
         RaftView view = member.view();
@@ -66,8 +66,8 @@ public final class ClusterInfoFactory {
     }
 
     /**
-     * Returns all members as advisories list them, including this server, which is always current (NATS
-     * {@code replicas}).
+     * Returns all members in the form used by advisories (NATS {@code replicas}). The list includes this server, which
+     * is always reported as current.
      */
     public List<PeerInfo> members(RaftView view) {
         List<PeerInfo> members = new ArrayList<>(peerInfos(view, view.peers() & ~(1L << spec.index()), peer -> 0));

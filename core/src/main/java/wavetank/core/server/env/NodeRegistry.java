@@ -135,7 +135,9 @@ public final class NodeRegistry {
         return size;
     }
 
-    /** Returns the number of running servers, including this one (NATS {@code active_servers}). */
+    /**
+     * Returns the number of server processes that have reported recently, plus this one (NATS {@code active_servers}).
+     */
     public int activeServerCount() {
         return lastReportById.size() + 1;
     }

@@ -6,8 +6,8 @@ import java.util.List;
 import wavetank.core.kernel.NameHash;
 
 /**
- * Maps peer indexes to server names and peer ids. A peer id is a hash of the name. A server may show another server's
- * name only if that server is in its {@link NodeRegistry}.
+ * Maps peer indexes to server names and peer ids. A peer id is a hash of the name. This directory lists all servers,
+ * but a server may include another server's name in its output only if that server is in its own {@link NodeRegistry}.
  */
 public final class ServerDirectory {
     private final List<String> names;

@@ -28,8 +28,11 @@ import wavetank.core.stream.store.MessageBlockCorruption;
 import wavetank.core.stream.store.StreamStore;
 
 /**
- * The stream and consumer files in a server's store directory, with the faults that can affect them. It survives
+ * The stream and consumer files in a server's store directory, with the faults that can affect them. The files survive
  * process restarts.
+ *
+ * <p>Methods that return <em>groups</em> identify each stream or consumer by the name of its Raft group, which is
+ * assigned even if it is not replicated.
  */
 public final class ServerDisk {
     /** The files of one stream: its messages and the states of its consumers. */
@@ -56,7 +59,10 @@ public final class ServerDisk {
         private AssetIdentity identity;
         private final SortedMap<String, ConsumerFiles> consumers = new TreeMap<>();
 
-        /** Creation order on this disk, which keys the store's random draws. */
+        /**
+         * The position of this store in the creation order on this disk. It selects the random values that are drawn
+         * for the store.
+         */
         private final long storeNumber;
 
         StreamFiles(StreamAssignment stream, StreamStore store, long storeNumber) {
@@ -133,8 +139,9 @@ public final class ServerDisk {
         }
 
         /**
-         * Rewinds unreplicated consumers that are ahead of a stream that lost messages, so that they do not skip new
-         * messages with the same sequences. Replicated streams recover the lost messages instead.
+         * Rewinds unreplicated consumers whose delivered sequence is beyond the end of a stream that lost messages, so
+         * that they do not skip new messages that reuse those sequence numbers. Replicated streams recover the lost
+         * messages instead.
          */
         private void rewindConsumers(String stream, Consumer<String> warnings) {
             consumers.forEach((name, files) -> {
@@ -166,7 +173,7 @@ public final class ServerDisk {
             }
         }
 
-        /** Records the current group name, which a scale-up changes. */
+        /** Records the stream's current Raft group name, which changes when the stream is scaled up. */
         public void updateIdentity(StreamAssignment stream) {
             identity = new AssetIdentity(identity.created(), stream.group().name());
         }
@@ -192,8 +199,8 @@ public final class ServerDisk {
         }
 
         /**
-         * Returns whether a stored consumer that is not in {@code runningConsumers} has yet to deliver the message or
-         * to get its acknowledgment.
+         * Returns whether a stored consumer that is not in {@code runningConsumers} has not yet delivered the message
+         * or has not yet received its acknowledgment.
          */
         public boolean needsMessage(String subject, long seq, Set<String> runningConsumers) {
             return consumers.entrySet().stream()
@@ -220,12 +227,15 @@ public final class ServerDisk {
         }
     }
 
-    /** Source of the sync times of each message store, from virtual time {@code now} (µs) on. */
+    /** Provides the sync schedule that a message store follows from virtual time {@code now} (µs) on. */
     public interface StoreSyncPolicy {
         SyncSchedule scheduleFor(long storeNumber, long now);
     }
 
-    /** Source of uniform random numbers in [0, 1), keyed by store number and draw number. */
+    /**
+     * Source of uniform random numbers in [0, 1). Each value is determined by the store number and the value's position
+     * in that store's sequence.
+     */
     public interface FaultRandom {
         double draw(long store, long draw);
     }
@@ -423,7 +433,10 @@ public final class ServerDisk {
         streams.sorted().forEach(files -> files.hasValidIndex = false);
     }
 
-    /** Returns the message bytes that a starting process must scan because they have no valid index. */
+    /**
+     * Returns the total size of the messages that a starting process must scan because their streams have no valid
+     * block index.
+     */
     public long bytesWithoutIndex() {
         long sum = 0;
         for (StreamFiles files : streams.sorted()) {

@@ -38,15 +38,15 @@ public sealed interface SystemMessage {
     record LameDuck(String id) implements SystemMessage {}
 
     /**
-     * Notice that a member could not create or update an asset; the meta leader responds to the client.
-     * {@code consumer} is empty for a stream.
+     * Notice to the meta leader that a member could not create or update a stream or consumer. The meta leader then
+     * responds to the client. {@code consumer} is empty for a stream.
      */
     record AssignmentFailed(String account, String stream, String consumer, ApiError error, boolean update, Inbox reply)
             implements SystemMessage {}
 
     /**
-     * Request for the infos of the named assets from their leaders. The names are streams if {@code parentStream} is
-     * empty, otherwise consumers of that stream.
+     * Requests information about the named streams or consumers from their leaders. {@code names} lists streams if
+     * {@code parentStream} is empty, otherwise consumers of that stream.
      */
     record InfoQuery(long id, String account, String parentStream, List<String> names) implements SystemMessage {}
 

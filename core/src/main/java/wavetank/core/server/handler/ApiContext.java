@@ -83,7 +83,7 @@ public final class ApiContext {
     /**
      * Sends an error response after {@link #DELAYED_RESPONSE_WAIT}.
      *
-     * @param member a Raft member whose closing cancels the response, or null
+     * @param member a Raft member, or null; the response is not sent if the member has been closed by then
      */
     void failLater(ApiCall call, String type, ApiError error, @Nullable Page page, @Nullable RaftMember member) {
         env.scheduler().schedule(DELAYED_RESPONSE_WAIT, () -> {
@@ -130,8 +130,8 @@ public final class ApiContext {
     }
 
     /**
-     * Returns whether this server is the meta leader and the request passes the common checks. Sends the error response
-     * if a check fails or the meta group is leaderless; other followers stay silent.
+     * Returns whether this server is the meta leader and the request passes the common checks. Sends an error response
+     * if a check fails or the meta group is leaderless. A follower does not respond while the meta group has a leader.
      *
      * @param page paging fields to include in an error response, or null
      */
@@ -170,7 +170,7 @@ public final class ApiContext {
     }
 
     /**
-     * Returns whether a Raft node knows no leader although it has had time to find one (NATS
+     * Returns whether a Raft node has no known leader although the grace period for finding one has passed (NATS
      * {@code isGroupLeaderless}).
      */
     public boolean isLeaderless(RaftView group) {

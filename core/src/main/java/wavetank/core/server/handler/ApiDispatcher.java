@@ -62,7 +62,10 @@ public final class ApiDispatcher {
         this.directGets = directGets;
     }
 
-    /** Handles a mirror's or source's request for a durable consumer on its upstream {@code stream}. */
+    /**
+     * Handles the request of a mirror or source to create a durable consumer on {@code stream}, from which it copies
+     * messages.
+     */
     public void onSourcingConsumerRequest(String account, String stream, ConsumerConfig durable) {
         consumers.createSourcingConsumer(account, stream, durable);
     }

@@ -86,8 +86,8 @@ final class ConsumerApi {
     }
 
     /**
-     * Returns {@code requested} with the start position of {@code existing}. A new mirror leader may request another
-     * position, but on real servers the consumer keeps its original one.
+     * Returns {@code requested} with the start position of {@code existing}. A newly elected leader of the mirror may
+     * request a different position, but a real NATS server keeps the consumer's original one.
      */
     private static ConsumerConfig withStartPositionOf(ConsumerConfig existing, ConsumerConfig requested) {
         return requested.toBuilder()
@@ -262,8 +262,9 @@ final class ConsumerApi {
     }
 
     /**
-     * Responds for a consumer that no server could create. The preferred leader of a replicated consumer reports it as
-     * new; the server of an unreplicated one reports it as not found.
+     * Responds to an info request for a consumer that no server could create. For a replicated consumer, the preferred
+     * leader responds as if the consumer had just been created. For an unreplicated one, its server responds that the
+     * consumer was not found.
      */
     private void respondForFailedConsumer(ApiCall call, String type, ConsumerAssignment assignment) {
         if (assignment.group().isSoleMember(api.spec.index())) {

@@ -28,8 +28,9 @@ final class ConsumerControlApi {
     }
 
     /**
-     * Handles a pause request. The meta leader responds immediately. When the entry commits, the consumer leader pauses
-     * and responds again to the client that created the consumer.
+     * Handles a pause request. The meta leader proposes the updated consumer assignment and responds immediately. When
+     * the assignment is committed, the consumer leader pauses delivery and sends another response to the client that
+     * originally created the consumer.
      */
     void pause(ApiCall call, String stream, String consumer) {
         String type = "consumer_pause_response";

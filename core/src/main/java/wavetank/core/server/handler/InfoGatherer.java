@@ -16,9 +16,11 @@ import wavetank.core.server.env.SystemMessage;
 import wavetank.core.server.replica.HostedConsumer;
 import wavetank.core.server.replica.HostedStream;
 
-/** Scatter-gather query that collects stream or consumer infos from their leaders, with a default timeout of 4 s. */
+/**
+ * Collects stream or consumer information from their leaders with scatter-gather queries. The default timeout is 4 s.
+ */
 public final class InfoGatherer {
-    /** The infos received, by name, and the names for which no response arrived. */
+    /** The stream and consumer information received, by name, and the names for which no response arrived. */
     record GatherResult(
             SortedMap<String, StreamInfo> streams, SortedMap<String, ConsumerInfo> consumers, List<String> missing) {}
 
@@ -45,9 +47,10 @@ public final class InfoGatherer {
     }
 
     /**
-     * Queries all servers and calls {@code callback} when every info has arrived or the timeout expires.
+     * Queries all servers and calls {@code callback} when there is a response for every name or the timeout expires.
      *
-     * @param parentStream the stream whose consumers {@code names} lists, or empty if it lists streams
+     * @param parentStream the stream to which the named consumers belong, or empty if {@code names} are stream
+     *     names
      * @param timeout timeout in virtual µs
      */
     void gather(
@@ -102,8 +105,8 @@ public final class InfoGatherer {
     }
 
     /**
-     * Responds to a query for the assets that this server leads. For a leaderless stream, every member responds after a
-     * delay.
+     * Responds to a query with information about the streams and consumers that this server leads. For a leaderless
+     * stream, every member responds after a delay.
      */
     public void respond(SystemMessage.InfoQuery query, Consumer<SystemMessage.InfoResponse> sink) {
         List<StreamInfo> streams = new ArrayList<>();

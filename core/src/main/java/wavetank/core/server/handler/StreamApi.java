@@ -327,8 +327,8 @@ final class StreamApi {
     }
 
     /**
-     * Steps down the leader of a replicated stream or consumer. The request body is validated here, so it is ignored
-     * for unreplicated assets.
+     * Makes the leader of a replicated stream or consumer step down. The request body is validated only here, so it is
+     * ignored for unreplicated streams and consumers.
      */
     void stepDown(ApiCall call, String type, RaftMember member) {
         ApiError malformed = api.malformedError(call);
@@ -360,8 +360,8 @@ final class StreamApi {
     }
 
     /**
-     * Returns the stream if this server leads it and the request is valid. Otherwise sends the error response, if one
-     * is due from this server, and returns null.
+     * Returns the stream if this server leads it and the request is valid. Otherwise returns null, after sending an
+     * error response if this server is responsible for it.
      *
      * @param requestError the request's validation error, or null
      */
@@ -484,8 +484,8 @@ final class StreamApi {
     }
 
     /**
-     * Returns whether the options conflict or select nothing. Batch gets are supported only by
-     * {@link wavetank.core.stream.DirectGetHandler}.
+     * Returns whether the request's options conflict, select no message or request a batch. Batch requests are
+     * supported only by {@link wavetank.core.stream.DirectGetHandler}.
      */
     private static boolean isInvalidGet(ApiRequest.MessageGet get) {
         boolean wantsLast = !get.lastBySubject().isEmpty();

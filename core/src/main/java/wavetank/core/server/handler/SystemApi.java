@@ -63,8 +63,8 @@ final class SystemApi {
     }
 
     /**
-     * Sends an error and returns true if the body cannot be parsed. Every server does so, because the filter is
-     * unreadable too.
+     * Sends an error and returns true if the body cannot be parsed. Every server sends this error, because the filter
+     * that selects which servers respond is part of the body.
      */
     private boolean rejectIfMalformed(ApiCall call) {
         if (call.request() instanceof ApiRequest.Malformed malformed) {
@@ -234,8 +234,8 @@ final class SystemApi {
     }
 
     /**
-     * Returns the meta group member with the requested id or, without an id, the known server with the requested name.
-     * Returns -1 if there is none.
+     * Returns the index of the meta group member with the requested peer id. If the request has no id, the member is
+     * looked up by name and must be in this server's node registry. Returns -1 if there is no such member.
      */
     private int findPeer(ApiRequest.ServerRemove request, long members) {
         int peer = request.peerId().isEmpty()
@@ -246,8 +246,8 @@ final class SystemApi {
     }
 
     /**
-     * Rejects a {@code $JS.API} request that the system account may not make. The server that the client is connected
-     * to responds.
+     * Rejects a {@code $JS.API} request that the system account may not make. Only the server to which the client is
+     * connected responds.
      */
     void rejectForSystemAccount(ApiCall call) {
         if (call.entryServer() == api.spec.index()) {

@@ -15,8 +15,9 @@ import wavetank.core.server.env.SystemMessage;
 import wavetank.core.server.replica.AssignmentFailureListener;
 
 /**
- * Handles assignments that a member cannot fulfil. The member reports the failure to the meta leader, which sends the
- * error to the client. A new stream is then removed again, whereas a consumer stays assigned.
+ * Handles the failure of a group member to create or update an assigned stream or consumer. The member reports the
+ * failure to the meta leader, which sends the error to the client. The assignment of a newly created stream is then
+ * removed, whereas that of a consumer is kept.
  */
 public final class AssignmentFailureHandler implements AssignmentFailureListener {
     /** A stream older than this is not removed when one member fails to create it. */

@@ -89,7 +89,10 @@ public final class LeaderClusterView implements ClusterView {
         return override.servers().isEmpty() ? servers : filterByOverride(servers);
     }
 
-    /** Returns the members of the meta group in peer order, excluding servers that are being drained. */
+    /**
+     * Returns the members of the meta group in peer order, excluding servers whose replicas are being moved away in
+     * preparation for their removal.
+     */
     public List<ServerView> serversInPeerOrder(Storage storage) {
         List<ServerView> servers = new ArrayList<>();
         long peers = meta.member().view().peers();

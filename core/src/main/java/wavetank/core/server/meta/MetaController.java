@@ -89,7 +89,8 @@ public final class MetaController implements StateMachine {
         RaftMember member = server.runtime().startMember(config, this);
         meta.attach(member);
         if (!server.spec().isClustered()) {
-            member.campaignImmediately(); // a real standalone server has no meta group and serves immediately
+            // // A real standalone server has no meta group and handles requests immediately.
+            member.campaignImmediately();
         } else if (bootstrap) {
             member.campaign();
         }
@@ -171,8 +172,8 @@ public final class MetaController implements StateMachine {
     }
 
     /**
-     * Applies a consumer assignment. If the consumer cannot be created, its preferred leader reports that to the meta
-     * leader, but only for the first assignment.
+     * Applies a consumer assignment. If the consumer cannot be created, its preferred leader reports the failure to the
+     * meta leader, unless the consumer was already assigned.
      */
     private void assignConsumer(ConsumerAssignment assignment) {
         ApiError creationError = assignment.creationError();
@@ -206,8 +207,9 @@ public final class MetaController implements StateMachine {
     }
 
     /**
-     * Applies a stream deletion (NATS {@code processClusterDeleteStream}). The stream leader responds; if the group
-     * never had a leader, every member does; if all peers are offline, the meta leader does.
+     * Applies a stream deletion (NATS {@code processClusterDeleteStream}). Normally the stream leader responds to the
+     * client. If the group never had a leader, every member responds. If all members are offline, the meta leader
+     * responds.
      */
     private void removeStream(MetaEntry.RemoveStream op) {
         StreamAssignment removed = state.removeStream(op.account(), op.stream());
@@ -227,8 +229,9 @@ public final class MetaController implements StateMachine {
     }
 
     /**
-     * Applies a consumer deletion (NATS {@code processClusterDeleteConsumer}). The consumer leader responds, so a
-     * leaderless consumer yields no response; if all peers are offline, the meta leader responds.
+     * Applies a consumer deletion (NATS {@code processClusterDeleteConsumer}). Normally the consumer leader responds to
+     * the client, so there is no response if the consumer is leaderless. If all members are offline, the meta leader
+     * responds.
      */
     private void removeConsumer(MetaEntry.RemoveConsumer op) {
         ConsumerAssignment assignment = state.consumer(op.account(), op.stream(), op.consumer());
@@ -251,8 +254,8 @@ public final class MetaController implements StateMachine {
     }
 
     /**
-     * Returns whether this server responds for a consumer that it does not host, because creation failed or all its
-     * servers are offline.
+     * Returns whether this server responds to the deletion of a consumer that it does not host. It does so as the only
+     * member of a consumer whose creation failed, or as the meta leader if all of the consumer's servers are offline.
      */
     private boolean respondsForUnhostedConsumer(ConsumerAssignment removed) {
         GroupAssignment group = removed.group();
@@ -319,7 +322,10 @@ public final class MetaController implements StateMachine {
         }
     }
 
-    /** Removes orphaned files if the meta node is healthy, and therefore knows all assignments. */
+    /**
+     * Deletes the files of streams and consumers that are no longer assigned. This is done only if the meta node is
+     * healthy, because only then does it know all assignments.
+     */
     private void checkOrphans() {
         RaftMember member = meta.memberOrNull();
         if (member != null

@@ -16,8 +16,9 @@ import wavetank.core.server.env.NodeRegistry;
 import wavetank.core.server.replica.MetaProposer;
 
 /**
- * This server's participation in the meta group: its Raft node, its leadership, and the applied and in-flight
- * assignments. Request handlers and replicas read and propose through this class; {@link MetaController} updates it.
+ * This server's participation in the meta group: its Raft node, its leadership, and the applied and in-flight (proposed
+ * but not yet applied) assignments. Request handlers and replicas use this class to read and propose assignments;
+ * {@link MetaController} updates it.
  */
 public final class MetaGroup implements MetaProposer {
     /** Name of the Raft group. */
@@ -63,7 +64,10 @@ public final class MetaGroup implements MetaProposer {
         return leader;
     }
 
-    /** Returns whether the node knows no leader although it has had time to find one (NATS {@code isLeaderless}). */
+    /**
+     * Returns whether the node has no known leader although the grace period for finding one has passed (NATS
+     * {@code isLeaderless}).
+     */
     public boolean isLeaderless() {
         RaftMember node = member;
         return node != null
@@ -151,7 +155,7 @@ public final class MetaGroup implements MetaProposer {
         return wasLeader;
     }
 
-    // ---- transitions, driven by MetaController
+    // // ---- state changes made by MetaController
 
     void attach(RaftMember startedMember) {
         member = startedMember;

@@ -49,7 +49,10 @@ public final class MetaMembership {
         return pending != null;
     }
 
-    /** Returns whether a server is being drained, and so must not receive new replicas. */
+    /**
+     * Returns whether a server is being drained, that is, its replicas are being moved to other servers before its
+     * removal. Such a server must not receive new replicas.
+     */
     public boolean isDraining(int peer) {
         return drainer.isDraining(peer);
     }
@@ -117,8 +120,8 @@ public final class MetaMembership {
     }
 
     /**
-     * Adds a new server to the under-replicated streams whose creating client was connected to that server's cluster
-     * (NATS {@code processAddPeer}).
+     * Adds a newly joined server to each under-replicated stream that was created by a client connected to that
+     * server's cluster (NATS {@code processAddPeer}).
      */
     void onPeerAdded(int peer) {
         NodeInfo node = server.nodes().get(peer);
@@ -152,7 +155,7 @@ public final class MetaMembership {
         return entries;
     }
 
-    /** Abandons the pending request and all drains. */
+    /** Discards the pending removal request and stops draining all servers. */
     void onLeadershipChange() {
         pending = null;
         drainer.clear();

@@ -18,7 +18,10 @@ public final class MetaSnapshotter {
     private static final long MIN_INTERVAL = 30 * SECOND;
     private static final long SIZE_THRESHOLD = 8 << 20;
 
-    /** The duration reported for every snapshot: the median of 60 small snapshots captured from real servers. */
+    /**
+     * The duration reported for every snapshot: the median duration of 60 small snapshots measured on real NATS
+     * servers.
+     */
     private static final long REPORTED_DURATION_NANOS = 98_958;
 
     private final ServerContext env;
@@ -94,7 +97,7 @@ public final class MetaSnapshotter {
     }
 
     /**
-     * Installs the snapshot. A snapshot without streams does not update the reported time (NATS
+     * Installs the snapshot. A snapshot without streams does not update the last snapshot time in the statistics (NATS
      * {@code encodeMetaSnapshot}).
      */
     private void install(RaftMember member, boolean forced) {

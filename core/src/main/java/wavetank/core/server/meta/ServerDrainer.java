@@ -14,11 +14,11 @@ import wavetank.core.meta.PeerRemover;
 import wavetank.core.meta.StreamAssignment;
 
 /**
- * Drains servers before they are removed in the {@code textbook} profile: their replicas move to other servers first,
- * and only then do they leave the meta group.
+ * Drains servers before they are removed in the {@code textbook} profile: their replicas are first moved to other
+ * servers, and only then do the servers leave the meta group.
  *
- * <p>Only the current meta leader knows of a drain. After a leader change the operator must repeat the request, as for
- * any uncommitted removal.
+ * <p>Only the current meta leader records which servers are being drained. After a leader change the operator must
+ * repeat the request, as for any uncommitted removal.
  */
 final class ServerDrainer {
     /** Listener for servers that have no replicas left. */
@@ -52,7 +52,7 @@ final class ServerDrainer {
         scheduleTick();
     }
 
-    /** Abandons all drains after a leader change. */
+    /** Stops draining all servers after a leader change. */
     void clear() {
         draining.clear();
     }

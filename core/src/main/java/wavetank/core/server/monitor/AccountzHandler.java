@@ -96,7 +96,10 @@ final class AccountzHandler {
         return total;
     }
 
-    /** Returns the statistics of a freshly started subscription list: no removals and no cache hits. */
+    /**
+     * Returns the statistics of a newly created subscription list with {@code count} subscriptions: no removals and no
+     * cache hits.
+     */
     private static SublistStats stats(int count) {
         return new SublistStats(count, 0, count, 0, 0, 0, 0, 0);
     }

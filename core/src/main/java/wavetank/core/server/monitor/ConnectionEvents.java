@@ -26,7 +26,10 @@ public final class ConnectionEvents {
     private final ServerReporter reporter;
     private final AccountzHandler accounts;
 
-    /** Number of count updates per account. A periodic update is skipped if a newer update has superseded it. */
+    /**
+     * The number of times that each account's connection count has been updated. A scheduled periodic update is skipped
+     * if this number has changed since it was scheduled.
+     */
     private final Map<String, Long> updateCounts = new HashMap<>();
 
     public ConnectionEvents(ServerServices server, ServerStatus status, ServerReporter reporter) {

@@ -95,8 +95,8 @@ final class ConnzHandler {
     }
 
     /**
-     * Returns the comparator for a sort option, or null if the option is unknown. Id, start time and reason sort
-     * ascending, most others descending (NATS {@code SortOpt}).
+     * Returns the comparator for a sort option, or null if the option is unknown. Sorting by id, start time or reason
+     * is ascending; most other options sort in descending order (NATS {@code SortOpt}).
      */
     private static @Nullable Comparator<ServerSockets.ClosedClient> comparator(String sort) {
         return switch (sort) {

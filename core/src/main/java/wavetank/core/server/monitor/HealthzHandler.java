@@ -20,7 +20,7 @@ import wavetank.core.server.replica.HostedStream;
 
 /**
  * Handler for HEALTHZ (NATS {@code healthz}). It stops at the first problem unless details are requested, in which case
- * it checks all assets.
+ * it checks all streams and consumers.
  */
 final class HealthzHandler {
     private static final int OK = 200;
@@ -76,7 +76,8 @@ final class HealthzHandler {
     }
 
     /**
-     * Builds a failure status. With details, the status is always {@code error} and the message is in the error list.
+     * Builds a failure status. If details are requested, the status text is always {@code error} and the problem is
+     * reported in the error list.
      */
     private static HealthStatus failed(MonitorOptions.Healthz options, String statusText, int code, Problem problem) {
         return options.details()

@@ -66,8 +66,8 @@ final class RaftzHandler {
     }
 
     /**
-     * Builds the entry of one node. Only the apply queue can be non-empty, because the simulator drains the others in
-     * each step.
+     * Builds the RAFTZ entry for one Raft node. Of the node's internal queues, only the apply queue can be non-empty,
+     * because the simulator processes the others completely in each step.
      */
     private RaftGroups.Group group(RaftView view) {
         long recoveredIndex = view.hadLeader() ? 0 : view.commit(); // entries recovered from disk count as applied
@@ -105,8 +105,8 @@ final class RaftzHandler {
     }
 
     /**
-     * Returns the log as a stream state, which is how NATS stores it. Entry timestamps are not simulated, so the node's
-     * creation time is reported.
+     * Returns the state of the Raft log in the format of a stream state, because NATS stores the log like a stream.
+     * Entry timestamps are not simulated, so the node's start time is reported instead.
      */
     private StreamState walState(RaftView view) {
         long entries = view.lastIndex() - view.firstIndex() + 1;

@@ -59,7 +59,8 @@ final class RouteGatewayHandler {
     }
 
     /**
-     * Builds one route entry. Both servers connect to each other, and the connection made by the lower index is kept.
+     * Builds one route entry. Both servers connect to each other, and the connection opened by the server with the
+     * lower index is kept.
      */
     private RouteList.Route route(ServerSockets.Peer peer, int rid, String account) {
         boolean solicited = status.spec().index() < peer.index();

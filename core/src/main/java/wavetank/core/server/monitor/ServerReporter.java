@@ -53,7 +53,7 @@ public final class ServerReporter {
 
     private static final int DEFAULT_LIMIT = 1_024;
 
-    /** Reported resident memory in bytes, that of a small idle server. */
+    /** Reported resident memory in bytes, typical of a small idle server. */
     static final long PROCESS_MEMORY = 20 << 20;
 
     static final int CORES = 2;
@@ -61,7 +61,7 @@ public final class ServerReporter {
     /** Number of pooled connections per route, the NATS default. */
     static final int ROUTE_POOL_SIZE = 3;
 
-    /** The route pool plus the system account's dedicated connection. */
+    /** Number of connections per route: the pool plus the system account's dedicated connection. */
     static final int CONNECTIONS_PER_ROUTE = ROUTE_POOL_SIZE + 1;
 
     private final ServerStatus status;

@@ -73,7 +73,10 @@ public final class ServerStatus {
         return server.env().clock().at(micros);
     }
 
-    /** Returns the random source, whose draws are pure functions of their keys. */
+    /**
+     * Returns the random source. Each value depends only on the seed and the keys passed in, so reading one does not
+     * affect the simulation.
+     */
     RandomSource random() {
         return server.env().random();
     }

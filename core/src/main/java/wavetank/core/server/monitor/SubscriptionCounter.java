@@ -12,9 +12,9 @@ import wavetank.core.server.env.NodeInfo;
 import wavetank.core.server.env.ServerSockets;
 
 /**
- * Computes the subscription counts in monitoring output. The simulator has no internal subscriptions, so it derives
- * from the assignments what nats-server 2.14.5 would report. The constants were measured on a three-server cluster and
- * on a standalone server.
+ * Computes the subscription counts in monitoring output. The simulator has no internal subscriptions, so the counts
+ * that nats-server 2.14.5 would report are derived from the stream and consumer assignments. The constants were
+ * measured on a three-server cluster and on a standalone server.
  */
 final class SubscriptionCounter {
     /** System account subscriptions that each server advertises to the others. */
@@ -32,10 +32,13 @@ final class SubscriptionCounter {
     /** The meta leader subscribes to proposals, assignment results and operator requests. */
     static final int PER_META_LEADER = 10;
 
-    /** The leader of a replicated asset subscribes to two kinds of proposal, and to catch-up or info requests. */
+    /**
+     * The leader of a replicated stream or consumer subscribes to forwarded entry proposals, to peer removal proposals,
+     * and to catch-up or info requests.
+     */
     private static final int PER_GROUP_LEADER = 3;
 
-    /** Service imports from the system account. */
+    /** Subscriptions for the services that each account imports from the system account. */
     private static final int PER_ACCOUNT = 5;
 
     /** Direct get subscriptions of one replica: by sequence and by subject. */
@@ -118,7 +121,8 @@ final class SubscriptionCounter {
     }
 
     /**
-     * Returns the number of subscriptions of a group's leader. An unreplicated asset has only one, for info requests.
+     * Returns the number of additional subscriptions of a group's leader, or 0 if the group is in another cluster. An
+     * unreplicated stream or consumer has only one, for info requests.
      */
     private int forLeader(GroupAssignment group) {
         if (!group.cluster().equals(status.spec().cluster())) {
@@ -150,8 +154,8 @@ final class SubscriptionCounter {
     }
 
     /**
-     * Returns the number of a consumer's subscriptions: pull and reset requests, plus two subject formats each for
-     * acknowledgments and flow control.
+     * Returns the number of a consumer's subscriptions: one for pull requests, one for reset requests, and two each
+     * (one per subject format) for acknowledgments and flow control, if enabled.
      */
     private static int count(ConsumerConfig consumer) {
         return 2 + (consumer.ackPolicy() == AckPolicy.NONE ? 0 : 2) + (consumer.flowControl() ? 2 : 0);

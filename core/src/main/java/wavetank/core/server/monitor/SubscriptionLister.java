@@ -11,8 +11,9 @@ import wavetank.core.server.replica.HostedConsumer;
 import wavetank.core.server.replica.HostedStream;
 
 /**
- * Lists subscriptions for SUBSZ: those of clients, and the server's internal ones that serve clients. Subscriptions for
- * Raft and server-to-server traffic are counted ({@link SubscriptionCounter}) but not listed.
+ * Lists subscriptions for SUBSZ: client subscriptions, and the internal subscriptions on which the server receives
+ * client messages and requests. Subscriptions for Raft and server-to-server traffic are counted
+ * ({@link SubscriptionCounter}) but not listed.
  */
 final class SubscriptionLister {
     private final ServerStatus status;

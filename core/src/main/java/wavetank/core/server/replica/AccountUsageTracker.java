@@ -81,8 +81,8 @@ public final class AccountUsageTracker {
     }
 
     /**
-     * Returns the totals of the streams that a restarted server has loaded from disk, until it has recovered their
-     * assignments and created their replicas. Returns zeros afterwards (NATS {@code EnableJetStream}).
+     * Returns the totals of the streams on disk while a restarted server is still recovering their assignments and has
+     * not yet created their replicas. Returns zeros afterwards (NATS {@code EnableJetStream}).
      */
     public ServerDisk.DiskSummary recoveringDiskSummary() {
         return isAwaitingAssignments() ? server.disk().summary() : ServerDisk.DiskSummary.EMPTY;

@@ -25,7 +25,7 @@ import wavetank.core.raft.RaftMember;
 import wavetank.core.server.env.ClusterInfoFactory;
 import wavetank.core.server.env.ServerRelease;
 
-/** Builds the stream and consumer infos for API responses. */
+/** Builds the {@link StreamInfo} and {@link ConsumerInfo} objects for API responses. */
 public final class AssetInfoFactory {
     private static final String VERSION_KEY = "_nats.ver";
     private static final String LEVEL_KEY = "_nats.level";
@@ -46,7 +46,10 @@ public final class AssetInfoFactory {
         return clusters;
     }
 
-    /** Returns a group's members as advisories list them, or an empty list for an unreplicated asset. */
+    /**
+     * Returns a Raft group's members in the form used in advisories, or an empty list for an unreplicated stream or
+     * consumer.
+     */
     List<PeerInfo> members(@Nullable RaftMember member) {
         return member == null ? List.of() : clusters.members(member.view());
     }

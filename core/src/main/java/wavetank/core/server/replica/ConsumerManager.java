@@ -24,8 +24,8 @@ import wavetank.core.server.env.ServerServices;
 import wavetank.core.source.SourceOutbox;
 
 /**
- * Manages this server's consumer replicas. It creates, updates and removes them as the meta group assigns, and turns
- * their events into responses and advisories (NATS {@code processClusterCreateConsumer},
+ * Manages this server's consumer replicas. It creates, updates and removes them according to the meta group's
+ * assignments, and turns their events into responses and advisories (NATS {@code processClusterCreateConsumer},
  * {@code processConsumerLeaderChange}).
  */
 public final class ConsumerManager implements ConsumerListener {

@@ -56,7 +56,10 @@ public final class DirectGetService {
         return serving;
     }
 
-    /** Returns whether a replica may serve reads. In the {@code textbook} profile only the leader may. */
+    /**
+     * Returns whether a replica may serve reads. If the Raft profile confirms reads with a quorum, as the
+     * {@code textbook} profile does, only the leader may.
+     */
     private static boolean canServeReads(HostedStream stream) {
         RaftMember member = stream.node.memberOrNull();
         return member == null
@@ -102,8 +105,8 @@ public final class DirectGetService {
     }
 
     /**
-     * Handles a direct get: for the last message on {@code subject}, or, if that is empty, as the request body
-     * specifies.
+     * Handles a direct get request. If {@code subject} is not empty, the request is for the last message on that
+     * subject; otherwise the request body selects the messages.
      */
     public void respond(ApiCall call, String stream, String subject) {
         List<HostedStream> serving = servingReplicas(call.client().account(), stream);

@@ -40,7 +40,10 @@ public final class HostedStream implements NameIndex.Item {
     /** One replicator per mirrored or sourced stream. Empty unless this replica is the leader. */
     final List<SourceReplicator> replicators = new ArrayList<>();
 
-    /** Direct consumers that deliver to downstream streams; null until the first is requested. */
+    /**
+     * Direct consumers (internal, unreplicated consumers that deliver to streams that mirror or source this one); null
+     * until the first is requested.
+     */
     @Nullable
     DirectConsumerManager directConsumers;
 

@@ -16,9 +16,9 @@ import wavetank.core.raft.RaftView;
 import wavetank.core.server.env.ServerServices;
 
 /**
- * Drives stream and consumer moves on the asset's leader. An asset with more peers than replicas moves to the last
- * peers in its list: leadership is transferred first, then the old peers are dropped (NATS {@code runStreamMigration},
- * {@code runConsumerMigration}).
+ * Moves a stream or consumer to other servers; runs on its leader. A move is in progress while the assignment lists
+ * more peers than the configured replica count, and the last peers in the list are the targets. Leadership is
+ * transferred first, then the old peers are removed (NATS {@code runStreamMigration}, {@code runConsumerMigration}).
  */
 final class MigrationDriver {
     private static final long PERIOD = 500 * MILLISECOND;
@@ -119,7 +119,10 @@ final class MigrationDriver {
         return group.withPeers(targetPeers).withCluster(server.spec().cluster());
     }
 
-    /** Proposes the end of a handoff once the group's committed Raft membership equals the assigned peers. */
+    /**
+     * Proposes the end of a handoff (the phase in which departing peers keep running until Raft has removed them) once
+     * the group's committed Raft membership equals the assigned peers.
+     */
     private void completeHandoff(String account, String stream, String consumer, GroupAssignment group, RaftView view) {
         if (view.peers() != group.peerSet() || view.hasPendingChange()) {
             return;

@@ -16,7 +16,7 @@ import wavetank.core.server.env.ServerRuntime;
  * leader change, as real servers do.
  */
 final class QuorumLossReporter {
-    /** A node younger than this reports nothing. */
+    /** A Raft node does not report quorum loss until it has been running for this long. */
     private static final long MIN_NODE_AGE = 5 * SECOND;
 
     /** Minimum interval between two warnings for one group. */

@@ -57,7 +57,10 @@ final class RaftNodeManager {
         }
     }
 
-    /** Closes a leader's node without a leadership transfer if the transfer loses the given race against shutdown. */
+    /**
+     * Decides at random, with the probability given by {@code race}, whether a leader's node closes before it can
+     * transfer leadership, and stops the node if so.
+     */
     void stopIfRaceLost(ShutdownRace race, @Nullable RaftMember member) {
         if (member != null && member.view().isLeader() && !race.transferSucceeds(server.env(), member)) {
             member.stop();

@@ -78,7 +78,7 @@ public final class ReplicaRegistry {
         return allStreams;
     }
 
-    /** Registers a replica, and charges the bytes that it stores to {@code quota}. */
+    /** Registers a replica, and counts the bytes that it stores against {@code quota}. */
     void add(HostedStream hosted, StorageQuota quota) {
         StreamAssignment assignment = hosted.assignment;
         accounts.computeIfAbsent(assignment.account(), account -> new NameIndex<>())
@@ -187,8 +187,8 @@ public final class ReplicaRegistry {
     }
 
     /**
-     * Returns the stream that captures the subject and is led by this server, or null. If several do, returns the first
-     * by name.
+     * Returns the stream whose subjects match {@code subject} and whose leader is this server, or null. If there are
+     * several, returns the first by name.
      */
     public @Nullable HostedStream findLeader(String account, String subject) {
         SubjectTree<HostedStream> tree = subjects.get(account);

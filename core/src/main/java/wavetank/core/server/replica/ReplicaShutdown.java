@@ -42,7 +42,10 @@ public final class ReplicaShutdown {
         }
     }
 
-    /** Steps down every local leader and makes every node an observer. Returns whether any node was a leader. */
+    /**
+     * Makes every local leader step down and puts every Raft node in observer mode, so that it does not campaign.
+     * Returns whether any node was a leader.
+     */
     public boolean transferLeaderships() {
         boolean anyLeader = false;
         for (RaftMember member : members()) {

@@ -59,8 +59,9 @@ final class RestoreManager implements StreamRestoreSession.OutcomeListener {
     }
 
     /**
-     * Starts or updates a restore if the stream has to wait for its backup. Returns true in that case, and the caller
-     * must not create the replica.
+     * Starts or updates a restore if the stream's backup has yet to be uploaded.
+     *
+     * @return true in that case; the caller must then not create the replica
      */
     boolean interceptAssignment(StreamAssignment assignment, boolean recovering) {
         String key = ServerDisk.key(assignment.account(), assignment.name());
@@ -81,7 +82,7 @@ final class RestoreManager implements StreamRestoreSession.OutcomeListener {
         return true;
     }
 
-    /** Forgets a restore that has succeeded or failed. */
+    /** Unregisters a restore that has succeeded or failed. */
     private void forget(StreamAssignment assignment) {
         inProgress.remove(ServerDisk.key(assignment.account(), assignment.name()));
     }

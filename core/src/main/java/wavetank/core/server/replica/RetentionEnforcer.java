@@ -27,7 +27,10 @@ final class RetentionEnforcer {
 
     private static final long CHECK_JITTER = 30 * SECOND;
 
-    /** Delay between a stream's log replay and its first check, which lets the consumers replay theirs: 5 to 9 s. */
+    /**
+     * Minimum delay between a stream's log replay and its first retention check, which gives the consumers time to
+     * replay their logs. With jitter, the delay is 5 to 9 s.
+     */
     private static final long RECOVERY_DELAY = 5 * SECOND;
 
     private static final int RECOVERY_JITTER_SECONDS = 5;
@@ -72,7 +75,7 @@ final class RetentionEnforcer {
         }
     }
 
-    /** Applies the pre-ack, if any, of a message that has just been stored. */
+    /** Applies the acknowledgment, if any, that arrived before this message was stored. */
     void onStored(HostedStream stream, long seq) {
         if (!stream.preAcks.isEmpty() && stream.preAcks.remove(seq)) {
             onAcknowledged(stream, seq);

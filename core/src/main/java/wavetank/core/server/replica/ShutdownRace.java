@@ -31,7 +31,7 @@ enum ShutdownRace {
         this.successPercent = successPercent;
     }
 
-    /** Draws whether the leadership transfer happens before the node closes. */
+    /** Decides at random whether the leadership transfer happens before the node closes. */
     boolean transferSucceeds(ServerContext env, RaftMember leader) {
         int group = leader.group().hashCode();
         return env.random().below(100, RandomStream.RACE, env.server(), group, env.now()) < successPercent;

@@ -30,8 +30,8 @@ import wavetank.core.source.SourceOutbox;
 import wavetank.core.source.SourceReplicator;
 
 /**
- * Manages mirroring and sourcing on one server: the receiving side for downstream streams, the sending side for
- * upstream streams, and the messages between the two.
+ * Manages mirroring and sourcing on one server: the receiving side for downstream streams (those that copy messages),
+ * the sending side for upstream streams (those that are copied), and the messages between the two.
  */
 public final class SourceManager {
     private final ServerServices server;
@@ -88,7 +88,7 @@ public final class SourceManager {
         return upstreams;
     }
 
-    /** Removes the durable consumers that a deleted stream had on its upstreams. */
+    /** Removes the durable consumers through which a deleted stream read from its upstream streams. */
     void removeSourcingConsumers(StreamAssignment downstream) {
         upstreams(downstream.config()).forEach(source -> removeSourcingConsumers(downstream, source));
     }

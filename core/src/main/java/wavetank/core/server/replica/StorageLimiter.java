@@ -90,8 +90,8 @@ final class StorageLimiter {
     }
 
     /**
-     * Returns whether more may be stored. If not, makes {@code node} step down and, at most once per
-     * {@link #ALERT_INTERVAL}, logs an error and gives up meta leadership.
+     * Returns whether the server is within its limit for the storage type. If not, makes {@code node} step down and, at
+     * most once per {@link #ALERT_INTERVAL}, logs an error and gives up meta leadership.
      */
     boolean checkCapacity(Storage storage, @Nullable RaftMember node) {
         if (!quota(storage).isExceeded()) {

@@ -22,8 +22,9 @@ import wavetank.core.server.env.SystemMessage;
 import wavetank.core.stream.StreamNode;
 
 /**
- * Manages this server's stream replicas. It creates, updates and removes them as the meta group assigns, and responds
- * to the requesting clients (NATS {@code processClusterCreateStream}, {@code processClusterUpdateStream}).
+ * Manages this server's stream replicas. It creates, updates and removes them according to the meta group's
+ * assignments, and responds to the requesting clients (NATS {@code processClusterCreateStream},
+ * {@code processClusterUpdateStream}).
  */
 public final class StreamManager {
     private final ServerServices server;
@@ -122,8 +123,9 @@ public final class StreamManager {
     /**
      * Applies a new or changed assignment of a stream to this server.
      *
-     * @param isUpdate whether the entry is an update rather than an assignment
-     * @param recovering whether the assignment is being recovered, so that no client is waiting for a response
+     * @param isUpdate whether the meta log entry updates the stream rather than assigning it
+     * @param recovering whether the assignment is being replayed during recovery, in which case no client is
+     *     waiting for a response
      */
     public void assign(StreamAssignment assignment, boolean isUpdate, boolean recovering) {
         HostedStream hosted = replicas.stream(assignment.account(), assignment.name());
@@ -302,8 +304,8 @@ public final class StreamManager {
     }
 
     /**
-     * Returns whether a consumer continues on other servers. A durable always follows its stream, even if its own
-     * assignment arrives later.
+     * Returns whether a consumer continues on other servers. A durable consumer always moves with its stream, even if
+     * its own new assignment arrives later.
      */
     private boolean survivesElsewhere(ConsumerAssignment consumer) {
         return consumer.config().isDurable() || (consumer.group().peerSet() & ~(1L << server.self())) != 0;
@@ -368,7 +370,7 @@ public final class StreamManager {
         }
     }
 
-    /** Creates replicas for restores, which respond to their clients themselves. */
+    /** Creates replicas for stream restores. The restore session, not the replica, responds to the client. */
     private final class RestoredReplicaFactory implements ReplicaFactory {
         @Override
         public HostedStream open(StreamAssignment assignment) {

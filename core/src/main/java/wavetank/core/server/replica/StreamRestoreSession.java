@@ -26,9 +26,9 @@ import wavetank.core.stream.StreamNode;
 import wavetank.core.stream.store.StoredMessage;
 
 /**
- * One stream restore on the stream's preferred leader. The session is the group's state machine while the backup
- * arrives. It then creates the replica and delegates to it, and the replica sends its state to the followers (NATS
- * {@code processStreamRestore}, {@code monitorStream}).
+ * One stream restore on the stream's preferred leader. The session acts as the Raft group's state machine while the
+ * client uploads the backup. It then creates the replica and delegates to it, and the replica sends its state to the
+ * followers (NATS {@code processStreamRestore}, {@code monitorStream}).
  */
 final class StreamRestoreSession implements StateMachine {
     /** Listener for the end of a restore. Neither method is called if the restore is cancelled. */
@@ -45,8 +45,8 @@ final class StreamRestoreSession implements StateMachine {
     private static final long CHUNK_TIMEOUT = 5 * SECOND;
 
     /**
-     * Maximum distance from the first to the last sequence. A store allocates a slot per sequence, which is 128 MiB at
-     * this limit.
+     * Maximum distance from a backup's first sequence to its last. A store allocates one slot per sequence; at this
+     * limit the slots take 128 MiB.
      */
     private static final long MAX_SPAN = 1L << 25;
 

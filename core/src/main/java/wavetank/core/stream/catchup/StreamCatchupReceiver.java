@@ -9,8 +9,8 @@ import wavetank.core.stream.store.StoredMessage;
 import wavetank.core.stream.store.StreamStore;
 
 /**
- * The follower side of a stream catch-up. It requests the missing messages from the leader, stores them, and fails
- * after a few attempts (NATS {@code processSnapshot}).
+ * The follower side of a stream catch-up. It requests the missing messages from the leader and stores them. The
+ * catch-up fails if three attempts are unsuccessful (NATS {@code processSnapshot}).
  */
 public final class StreamCatchupReceiver {
     /** The replica that is catching up. */
@@ -44,7 +44,11 @@ public final class StreamCatchupReceiver {
     private final ServerContext env;
     private final Replica replica;
     private final SyncChannel channel;
+    /**
+     * Id of the current request. Incrementing it invalidates the pending timers and the responses to earlier requests.
+     */
     private long session;
+
     private long targetSeq;
     private long minApplied;
     private int attempts;

@@ -4,8 +4,8 @@ import java.util.List;
 import wavetank.core.stream.store.StoredMessage;
 
 /**
- * The stream catch-up protocol between replicas ({@code $JSC.SYNC…}). The follower chooses a new {@code session} number
- * for each request, and all related messages carry it.
+ * The stream catch-up protocol between replicas ({@code $JSC.SYNC…}). The follower chooses a new {@code requestId} for
+ * each request, and all related messages carry it.
  */
 public sealed interface StreamSync {
     /** Returns the approximate wire size in bytes. */

@@ -33,7 +33,7 @@ public final class MessageBlockCorruption {
     private final List<CorruptRecord> corruptRecords = new ArrayList<>();
 
     /**
-     * Corrupts every block of the store, or only the last one if the corruption affects the end of a file.
+     * Corrupts every block of the store, or only the last one if this kind of corruption affects only the last file.
      * {@code random} supplies values in [0, 1).
      */
     public void corrupt(StreamStore store, FileCorruption corruption, DoubleSupplier random) {

@@ -14,13 +14,14 @@ import wavetank.core.raft.storage.UnsyncedWritePolicy;
 
 /**
  * An undo log of the store changes that a crash can lose. The newest changes are in the process's write buffer, older
- * ones in the page cache, and the rest on disk. The journal derives these boundaries from the sync times on demand and
- * uses no timers.
+ * ones in the page cache, and the rest on disk. The journal uses no timers: it computes on demand, from the flush and
+ * sync times, where each change currently is.
  */
 final class StoreJournal {
     /**
-     * One change, or a run of changes, with the store's bounds before it. A run is a series of appends, or of appends
-     * that are each followed by the removal of an older message, as in a full stream.
+     * One change, or a series of changes, with the store's first and last sequence before it. A series consists either
+     * of appends only, or of appends that are each followed by the removal of an older message, as in a stream that has
+     * reached its limits.
      */
     static final class Change {
         /** The store's first sequence, last sequence and last timestamp before the change. */
@@ -37,7 +38,7 @@ final class StoreJournal {
 
         private long appendedFrom;
 
-        /** The message removed after each append; empty for a run of appends only. */
+        /** The message removed after each append; empty for a series of appends only. */
         private List<StoredMessage> evicted = List.of();
 
         Change(long firstSeq, long lastSeq, long lastTime, @Nullable StoredMessage removed) {
@@ -63,13 +64,13 @@ final class StoreJournal {
             return appended > evicted.size();
         }
 
-        /** Returns whether appending this sequence continues the run. */
+        /** Returns whether appending this sequence continues the series. */
         private boolean canAppend(long seq) {
             boolean isAppendNext = evicted.isEmpty() || !endsWithAppend();
             return isAppendNext && appended > 0 && appendedFrom + appended == seq;
         }
 
-        /** Returns whether removing this sequence continues the run. */
+        /** Returns whether removing this sequence continues the series. */
         private boolean canRemove(long seq) {
             return evicted.size() + 1 == appended && appendedFrom + appended - 1 != seq;
         }
@@ -156,7 +157,9 @@ final class StoreJournal {
         }
     }
 
-    /** Accounts for a change and returns whether it needs an undo record. It needs none if every write is synced. */
+    /**
+     * Counts a change and returns whether it needs an undo record. It needs none if it is synced to disk immediately.
+     */
     private boolean beginChange(boolean buffered, int bytes) {
         boolean syncsEveryWrite = syncs.syncsEveryWrite();
         if (syncsEveryWrite && totalChanges == durableChanges && !syncs.losesNextSync()) {
@@ -164,7 +167,7 @@ final class StoreJournal {
         }
         advanceToNow();
         if (syncsEveryWrite && !syncs.losesNextSync()) {
-            markAllDurable(); // This sync also persists the writes of any earlier lost sync.
+            markAllDurable(); // This sync also persists the writes that an earlier sync silently failed to persist.
             return false;
         }
         totalChanges++;
@@ -208,7 +211,7 @@ final class StoreJournal {
         syncs.set(clock.getAsLong(), schedule);
     }
 
-    /** See {@link SyncTimer#loseNext}. */
+    /** Makes the next {@code count} syncs report success without persisting anything. */
     void loseSyncs(int count) {
         advanceToNow();
         syncs.loseNext(count);

@@ -43,7 +43,7 @@ public final class StreamStore {
     private long messages;
     private long bytes;
 
-    /** The total that this store's bytes count toward, or null. */
+    /** The storage usage counter to which this store's size is added, or null. */
     private @Nullable StorageUsage usage;
 
     private long lastTimeMicros = NO_TIME;
@@ -125,7 +125,7 @@ public final class StreamStore {
         return bytes;
     }
 
-    /** Moves this store's bytes to the given total, or removes them from the current one if it is null. */
+    /** Subtracts this store's size from the current usage counter and adds it to the given one, unless that is null. */
     public void setUsageTracker(@Nullable StorageUsage tracker) {
         if (usage != null) {
             usage.add(-bytes);
@@ -147,7 +147,10 @@ public final class StreamStore {
         enforceLimits();
     }
 
-    /** Loads the messages of a backup whose last sequence is {@code backupLastSeq}, stored at {@code timeMicros}. */
+    /**
+     * Loads the messages of a backup. If the backup's last message was deleted, {@code backupLastSeq} and
+     * {@code timeMicros} supply the store's last sequence and last timestamp.
+     */
     public void restore(List<StoredMessage> restored, long backupLastSeq, long timeMicros) {
         restored.forEach(this::append);
         if (backupLastSeq > lastSeq) {
@@ -471,8 +474,8 @@ public final class StreamStore {
     // ---- crash recovery
 
     /**
-     * Returns whether writes are buffered. Only replicated streams buffer, because their Raft log can replay lost
-     * writes (NATS {@code AsyncFlush}).
+     * Returns whether writes are buffered. Only replicated streams buffer, because they can recover lost writes by
+     * replaying their Raft log (NATS {@code AsyncFlush}).
      */
     private boolean isBuffered() {
         return config.numReplicas() > 1;

@@ -13,7 +13,7 @@ import wavetank.core.raft.storage.UnsyncedWritePolicy;
  * <ul>
  *   <li>{@code term n1 3} sets the persisted term.
  *   <li>{@code lose n2 after 1} drops the log entries after index 1.
- *   <li>{@code killonwrite n2} kills n2 right after its next term and vote write.
+ *   <li>{@code killonwrite n2} kills n2 right after it next persists its term and vote.
  *   <li>{@code expectloss} disables the safety checks for the rest of the script.
  * </ul>
  */
@@ -54,7 +54,10 @@ final class DiskScriptCommands implements InteractionRunner.CommandSet {
         return server(name).storage;
     }
 
-    /** {@code ondisk n1 1*2 2} stores the uncommitted entries e1, e2 and e3 with terms 1, 1 and 2. */
+    /**
+     * Appends uncommitted entries with the given terms, where {@code t*n} means n entries of term t. For example,
+     * {@code ondisk n1 1*2 2} stores e1, e2 and e3 with terms 1, 1 and 2.
+     */
     private static void appendEntries(RaftStorage disk, List<String> terms) {
         long prevTerm = 0;
         for (String word : terms) {

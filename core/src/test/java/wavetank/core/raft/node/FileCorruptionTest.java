@@ -20,11 +20,11 @@ import wavetank.core.raft.storage.SyncSchedule;
 import wavetank.core.raft.storage.UnsyncedWritePolicy;
 import wavetank.core.raft.storage.WriteKind;
 
-/** Tests file corruption and how a member handles it on its next start. */
+/** Tests the types of file corruption and how a Raft node handles corrupt files on its next start. */
 class FileCorruptionTest {
     private static final DoubleSupplier CONSTANT_RANDOM_HALF = () -> 0.5;
 
-    // ---- damaged records, in a file of ten 100-byte records whose third was removed
+    // ---- damaged records, in a file of ten 100-byte records (11 to 20) from which record 13 was removed
 
     private static final FileCorruption.RecordFile FILE = new FileCorruption.RecordFile() {
         @Override
@@ -123,7 +123,10 @@ class FileCorruptionTest {
         assertThat(fixture.storage.isIntact()).isFalse();
     }
 
-    /** The two entries carry commit indexes 3 and 5, but entries 4 and 5 were lost with the snapshot. */
+    /**
+     * Entries 6 and 7 carry the commit indexes 3 and 5, but the entries up to index 5 exist only in the corrupt
+     * snapshot.
+     */
     @Test
     void version2121ResetsLogWhenCommittedEntriesAreMissing() {
         NodeFixture fixture = new NodeFixture().profile(V2_12_1).recovering().snapshot(5, 2);
@@ -163,7 +166,8 @@ class FileCorruptionTest {
         assertThat(fixture.started().node().votedFor()).isEqualTo(1);
     }
 
-    // ---- peer file: 4 bytes of cluster size, 4 of peer count, 8 per peer id, 2 of domain extension
+    // ---- peer file layout: cluster size (4 bytes), peer count (4 bytes), peer ids (8 bytes each), domain extension (2
+    // bytes)
 
     private static NodeFixture withCorruptPeerFile(FileCorruption corruption, double random) {
         NodeFixture fixture = new NodeFixture();
@@ -216,7 +220,7 @@ class FileCorruptionTest {
         assertThat(fixture.node().lastIndex()).isZero();
     }
 
-    // ---- lost syncs
+    // ---- lost syncs (an fsync that reports success without persisting the data)
 
     @Test
     void powerFailureLosesEntriesAfterLostSync() {

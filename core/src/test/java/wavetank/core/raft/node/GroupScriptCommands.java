@@ -107,9 +107,11 @@ final class GroupScriptCommands implements InteractionRunner.CommandSet {
     // ---- lifecycle and time
 
     /**
-     * {@code group 3 [seed=1] [size=3] [spares=0] [fsync=700] [meta] [fresh] [scaleup]} creates a group. With
-     * {@code meta}, each member initially knows only itself. With {@code fresh}, empty logs do not suggest data loss.
-     * With {@code scaleup}, members are observers until they have data.
+     * {@code group 3 [seed=1] [size=3] [spares=0] [fsync=700] [meta] [fresh] [scaleup]} creates a group of three
+     * members. {@code size} is the cluster size, {@code spares} the number of additional servers that can be added
+     * later, and {@code fsync} the duration of an fsync in µs. With {@code meta}, each member initially knows only
+     * itself, as in the JetStream meta group. With {@code fresh}, the members start as newly created nodes, so an empty
+     * log is not treated as possible data loss. With {@code scaleup}, members are observers until they have data.
      */
     private void createGroup(List<String> args) {
         int members = Integer.parseInt(args.get(0));
@@ -202,7 +204,10 @@ final class GroupScriptCommands implements InteractionRunner.CommandSet {
         });
     }
 
-    /** {@code peers n1 n2} assigns that peer set on each of its members. The leader also replicates it. */
+    /**
+     * {@code peers n1 n2} sets the peer set of each listed server to the listed servers. If one of them is the leader,
+     * it also replicates the new peer set.
+     */
     private void setKnownPeers(List<String> args) {
         long peerSet = context.peerSet(args);
         for (int id : context.ids(args)) {
@@ -224,7 +229,7 @@ final class GroupScriptCommands implements InteractionRunner.CommandSet {
                                 harness().now, harness().server(id).chain.state(), false, sink(id))));
     }
 
-    /** Pauses the node and rewinds it to its snapshot. */
+    /** Pauses applying on the node and makes its state machine restore the node's snapshot. */
     private void replay(int id) {
         call(id, node -> node.drainAndReplaySnapshot(harness().now, sink(id)));
     }

@@ -35,7 +35,10 @@ final class HarnessSafetyChecker {
     private final List<ObservedState> observedStates = new ArrayList<>();
     private long highestCommitted;
 
-    /** The known defect that suspends all further checks, or an empty string if none has occurred. */
+    /**
+     * A description of the known defect that has occurred, or an empty string if none has. Once it is set, violations
+     * are no longer reported.
+     */
     String knownDefect = "";
 
     /** A member's state at its last check. */
@@ -196,7 +199,8 @@ final class HarnessSafetyChecker {
      * Checks that a quorum has the committed entry, in the configuration before or after the commit.
      *
      * <p>nats-server still counts acknowledgements that a peer sent before its removal, which is a known defect. A
-     * leader stops committing at its own removal, so that entry may be from an earlier term.
+     * leader stops committing at the entry that removes it from the group, so in that case the last committed entry may
+     * be from an earlier term.
      */
     private void checkCommitQuorum(RaftHarness.Server leader, RaftNode node, ObservedState before) {
         long index = node.commit();
@@ -218,11 +222,12 @@ final class HarnessSafetyChecker {
     }
 
     /**
-     * Detects the known defects that let a node campaign or lead with a peer set that differs from its log, or with two
-     * pending changes. Safety is not guaranteed afterwards, so checking stops.
+     * Detects the known defects that let a node campaign or lead with a peer set that differs from the one implied by
+     * its log, or with two uncommitted membership changes. Safety is not guaranteed afterwards, so checking stops.
      *
-     * <p>Both occur when one append entry stores a change and commits an earlier entry: a committed peer state reverts
-     * the change, or a committed change clears the pending one.
+     * <p>Both occur when a single AppendEntries message delivers a new membership change and commits an earlier entry.
+     * If the earlier entry is a peer state, committing it reverts the new change. If it is a membership change,
+     * committing it clears the record that the new change is pending.
      */
     private void detectKnownDefects(RaftNode node) {
         boolean isCandidateOrLeader = node.role() == Role.CANDIDATE || node.role() == Role.LEADER;

@@ -46,8 +46,8 @@ final class InspectionScriptCommands implements InteractionRunner.CommandSet {
 
     /**
      * {@code show [n1 n2 ...]} prints the state of the given servers, or of all servers. In the output, {@code leader*}
-     * marks an announced leader, {@code log 1..3 of 2} means indexes 1 to 3 with a last term of 2, and
-     * {@code peers n1,n2 of 3} means two known peers with a cluster size of 3.
+     * marks a leader that has notified its state machine of its leadership, {@code log 1..3 of 2} means indexes 1 to 3
+     * with a last term of 2, and {@code peers n1,n2 of 3} means two known peers with a cluster size of 3.
      */
     private void show(List<String> names) {
         long selected = names.isEmpty() ? -1 : context.peerSet(names);

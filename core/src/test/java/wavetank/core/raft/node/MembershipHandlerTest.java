@@ -12,7 +12,7 @@ import wavetank.core.raft.Role;
 import wavetank.core.raft.log.Entry;
 import wavetank.core.raft.log.EntryBatch;
 
-/** Tests membership changes on a single node with the 2.14.5 profile. */
+/** Tests membership changes on a single node with the profile of nats-server v2.14.5. */
 class MembershipHandlerTest {
     private static MembershipResult remove(NodeFixture fixture, int peer) {
         MembershipResult[] result = new MembershipResult[1];

@@ -17,7 +17,10 @@ import wavetank.core.raft.log.Entry;
 import wavetank.core.raft.log.EntryBatch;
 import wavetank.core.raft.state.CatchupState;
 
-/** Tests that a {@code textbook} leader reaches the desired peer set through the log, one change at a time. */
+/**
+ * Tests that a leader with the {@code textbook} profile converges on the desired peer set by replicating one membership
+ * change at a time.
+ */
 class MembershipReconcilerTest {
     private static NodeFixture leaderWithDesiredPeers(long peers) {
         NodeFixture fixture = new NodeFixture().profile(TEXTBOOK).leading();
@@ -82,7 +85,9 @@ class MembershipReconcilerTest {
         assertThat(fixture.electionTimeout().node().role()).isEqualTo(Role.FOLLOWER);
     }
 
-    /** If these votes counted normally, a quorum of new members could elect a leader with an empty log. */
+    /**
+     * If the votes of joining peers counted normally, a quorum of new members could elect a leader with an empty log.
+     */
     @Test
     void joiningPeerFlagsItsVoteAsFromEmptyLog() {
         NodeFixture fixture =
@@ -91,7 +96,10 @@ class MembershipReconcilerTest {
         assertThat(fixture.effects()).contains("-> 2 vote granted (empty) term=5");
     }
 
-    /** The first member's initial state is in a snapshot, which a joining peer may still have to fetch. */
+    /**
+     * When a group is scaled up, the data of its original member is in a snapshot, which a joining peer may still have
+     * to fetch.
+     */
     @ParameterizedTest
     @CsvSource({"true, 5", "false, 0"})
     void joiningPeerAcknowledgesOnlyAfterApplyingInitialState(boolean applies, long ackedIndex) {

@@ -75,7 +75,7 @@ final class NodeFixture {
         voted(Math.max(storage.term(), term), storage.vote());
     }
 
-    /** Selects a profile other than the default, 2.14.5. */
+    /** Selects a profile other than the default, which models nats-server v2.14.5. */
     NodeFixture profile(RaftProfile newProfile) {
         profile = newProfile;
         return this;
@@ -122,7 +122,10 @@ final class NodeFixture {
         return this;
     }
 
-    /** Starts the node and makes it the announced leader, with the vote and acknowledgement of peer 2. */
+    /**
+     * Starts the node and makes it a leader that has notified its state machine of its leadership, using the vote and
+     * the acknowledgement of peer 2.
+     */
     NodeFixture leading() {
         started().electionTimeout();
         receive(new RaftMessage.VoteResponse(2, node.term(), true, false));
@@ -133,7 +136,7 @@ final class NodeFixture {
 
     // ---- inputs
 
-    /** Discards the effects so far and starts recording election timer changes too. */
+    /** Discards the effects recorded so far. From now on, changes of the election timer are recorded as well. */
     NodeFixture recordEffects() {
         recorder.lines.clear();
         recording = true;

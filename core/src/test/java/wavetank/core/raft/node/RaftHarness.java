@@ -55,10 +55,13 @@ final class RaftHarness {
 
         boolean frozen;
 
-        /** Whether the server crashes right after its next term and vote write. */
+        /** Whether the server crashes right after it next persists its term and vote. */
         boolean crashAfterVoteWrite;
 
-        /** The number of crash points (just before or after a write) until the server crashes, or 0 for never. */
+        /**
+         * The server crashes when it has reached this many more crash points, which lie just before and just after each
+         * write. 0 disables the crash.
+         */
         int crashCountdown;
 
         /** The highest index that the state machine may apply. */
@@ -231,7 +234,7 @@ final class RaftHarness {
         lossProbability = 0;
     }
 
-    /** Delivers the messages held on a link now. */
+    /** Immediately delivers the messages that were held back on the link from {@code from} to {@code to}. */
     void deliverHeld(int from, int to) {
         for (Message message : links.takeHeld(from, to)) {
             if (server(to).isUp()) {
@@ -370,7 +373,8 @@ final class RaftHarness {
     }
 
     /**
-     * Applies a received snapshot and then the committed entries. Entries after a replayed snapshot are applied again.
+     * Applies a received snapshot and then the committed entries. If the node redelivers its own snapshot, the entries
+     * after it are applied again.
      */
     private void applyCommitted(Server server, RaftNode node) {
         if (server.hasNewSnapshot && node.snapshotIndex() <= server.applyLimit) {
@@ -411,7 +415,10 @@ final class RaftHarness {
         return server(id).sink;
     }
 
-    /** Returns the announced leader with the highest term, or {@link RaftView#NO_PEER}. */
+    /**
+     * Returns the server with the highest term among those whose {@code isLeader()} is true, or
+     * {@link RaftView#NO_PEER}.
+     */
     int leader() {
         int leader = RaftView.NO_PEER;
         for (Server server : servers) {

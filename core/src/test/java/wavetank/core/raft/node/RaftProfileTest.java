@@ -18,7 +18,10 @@ import wavetank.core.raft.Role;
 import wavetank.core.raft.log.Entry;
 import wavetank.core.raft.log.EntryBatch;
 
-/** Tests the Raft behavior that differs between the profiles. */
+/**
+ * Tests the Raft behavior that differs between the profiles: nats-server v2.14.5, nats-server v2.12.1 and
+ * {@code textbook}, which follows the Raft dissertation.
+ */
 class RaftProfileTest {
     private static final EntryBatch PEERS = EntryBatch.of(new Entry.PeerState(0b111, 3));
 
@@ -90,7 +93,7 @@ class RaftProfileTest {
         assertThat(fixture.effects().contains("-> 0 vote granted term=2")).isEqualTo(granted);
     }
 
-    // ---- overrun
+    // ---- overrun (too many committed but unapplied entries)
 
     @ParameterizedTest
     @CsvSource({"2.14.5, true", "2.12.1, false", "textbook, false"})
@@ -197,8 +200,8 @@ class RaftProfileTest {
     }
 
     /**
-     * If they were added at once, two new members whose votes do not count yet could prevent the others from electing a
-     * leader.
+     * The votes of new members do not count until they have caught up, so two of them added immediately could prevent
+     * the others from electing a leader.
      */
     @ParameterizedTest
     @CsvSource({"2.14.5, true", "textbook, false"})

@@ -70,8 +70,8 @@ class RaftStorageTest {
     }
 
     /**
-     * Concurrent membership changes, a known defect of 2.14.5, can remove all peers. The empty set is persisted like
-     * any other.
+     * Concurrent membership changes, a known defect of NATS 2.14.5, can remove all peers. The empty set is persisted
+     * like any other.
      */
     @Test
     void emptyPeerSetDiffersFromMissingPeerFile() {

@@ -16,10 +16,10 @@ import wavetank.sim.cli.support.UsageException;
 import wavetank.sim.scenario.ScenarioException;
 
 /**
- * Handler that converts exceptions to a message on stderr and an exit status.
+ * Converts exceptions to a message on stderr and an exit status.
  *
  * <p>This is a class rather than lambdas because class-data sharing cannot archive lambdas for picocli's interfaces,
- * whose class file version is too old. Lambdas would slow down every start.
+ * whose class file version is too old. Lambdas would therefore increase the startup time.
  */
 final class ErrorHandler implements IParameterExceptionHandler, IExecutionExceptionHandler {
     private static final String DEBUG = "--debug";

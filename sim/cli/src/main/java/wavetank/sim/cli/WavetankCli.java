@@ -79,7 +79,7 @@ public final class WavetankCli {
 
     /**
      * Returns whether the command is {@code run} without options. That case bypasses picocli, whose initialization
-     * takes about a tenth of a short run.
+     * would add about 10% to the duration of a short run.
      */
     private static boolean isPlainRun(List<String> args) {
         return args.size() > 1
@@ -93,8 +93,8 @@ public final class WavetankCli {
     }
 
     /**
-     * Returns the commands to register. Reflecting on all of them is slow, so only the requested one is registered if
-     * possible.
+     * Returns the names of the commands to register. Picocli inspects each command by reflection, which is slow, so
+     * only the requested command is registered if possible.
      */
     private static Collection<String> requiredCommands(List<String> args) {
         Set<String> all = commandFactories().keySet();

@@ -3,12 +3,12 @@ package wavetank.sim.conformance;
 import wavetank.sim.cluster.ClusterSpec.Disk;
 
 /**
- * The load on the two-core machine on which real samples were taken (one-minute load average).
+ * The load (one-minute load average) on the two-core machine on which real NATS clusters were timed.
  *
  * <p>Load is a parameter of a measurement, like the number of servers: other processes slow down fsync, and a
- * leadership transfer takes a 10 ms wait plus four or five consecutive fsyncs. The fsync latency is fitted once per
- * load level, over all its measurements. Agreement with those samples therefore confirms the shape of the distribution,
- * not the absolute value.
+ * leadership transfer takes a 10 ms wait plus four or five consecutive fsyncs. For each load level, the simulated fsync
+ * latency is fitted to all real samples taken at that level. Agreement with those samples therefore confirms the shape
+ * of the distribution, not the absolute value.
  *
  * @param label the name shown in reports
  * @param disk the write and fsync latencies at this load

@@ -29,8 +29,9 @@ import wavetank.sim.cluster.client.SimClient;
 import wavetank.sim.json.ResponseReader;
 
 /**
- * A settled cluster with the R3 stream {@code S} and its durable consumer {@code C}, set up like the real clusters:
- * file storage and default options. Times are in virtual µs.
+ * A simulated cluster in a steady state, with the three-replica stream {@code S} and its durable consumer {@code C}.
+ * Like the real clusters whose timings were recorded, it uses file storage and default options. Times are in virtual
+ * µs.
  */
 final class TimingFixture {
     static final String ACCOUNT = "APP";
@@ -60,7 +61,7 @@ final class TimingFixture {
 
     private static final long WAIT_LIMIT = 5 * MINUTE;
 
-    /** The request timeout of the poller that took the real samples. */
+    /** The request timeout of the polling client that recorded the timings of the real clusters. */
     static final long REQUEST_TIMEOUT = 500 * MILLISECOND;
 
     private static final ResponseListener IGNORE_RESPONSES = new ResponseListener() {
@@ -158,7 +159,7 @@ final class TimingFixture {
         return member.view();
     }
 
-    /** Returns a random number below {@code bound}. Each {@code counter} value gives an independent draw. */
+    /** Returns a random number below {@code bound}. Each {@code counter} value gives an independent result. */
     long randomBelow(long bound, int counter) {
         return cluster.random().below(bound, RandomStream.NEMESIS, counter, 0, 0);
     }

@@ -10,8 +10,9 @@ import java.util.stream.LongStream;
  * @param name the name used on the command line
  * @param title the start and end events of the timing
  * @param servers the cluster size
- * @param load the machine load during the real samples
- * @param seedDivisor divisor for the requested number of seeds; greater than 1 for long trials
+ * @param load the machine load while the real samples were recorded
+ * @param seedDivisor the requested number of seeds is divided by this value; greater than 1 for trials that are
+ *     slow to simulate
  * @param note caveats about the real samples, or empty
  */
 public record TimingMeasurement(
@@ -29,7 +30,7 @@ public record TimingMeasurement(
      */
     record SampleSource(List<String> files, String column, String rowKey) {}
 
-    /** Performs the timed operation on a settled cluster. */
+    /** Performs the timed operation on a cluster that has reached a steady state. */
     interface Trial {
         /** Returns the elapsed times in µs: several if the operation is repeated on the same cluster. */
         long[] times(TimingFixture fixture);
@@ -43,7 +44,10 @@ public record TimingMeasurement(
     private static final String PEER_REMOVE_SAMPLES = "f-stream-peer-remove-T5";
     private static final String ADVISORY_COLUMN = "to_advisory_timestamp_ms";
 
-    /** Number of consecutive follower restarts on one cluster; 30 were timed on one real cluster. */
+    /**
+     * Number of consecutive follower restarts on one simulated cluster. It matches the 30 restarts that were timed on
+     * one real cluster.
+     */
     private static final int RESTARTS = 30;
 
     private static final Map<String, String> NOTES = Map.ofEntries(

@@ -10,15 +10,18 @@ import wavetank.core.api.common.ClusterInfo;
 import wavetank.sim.cluster.SimServer;
 
 /**
- * The operations that were timed on real clusters, reproduced with the same start and end events. Where the real timing
- * ends at an advisory, the simulated one ends when the new leader's state machine is notified, which is when the server
- * creates that advisory. Results are in virtual µs.
+ * The operations that were timed on real clusters, reproduced with the same start and end events. If the real timing
+ * ends at a leader-elected advisory, the simulated one ends when the new leader's state machine is notified, which is
+ * when the server creates that advisory. Results are in virtual µs.
  */
 final class TimingTrials {
     /** Interval between stream info requests while waiting for an event that takes seconds. */
     private static final long POLL_INTERVAL = 10 * MILLISECOND;
 
-    /** Minimum delay from a leader heartbeat to the follower's start. A random jitter is added to it. */
+    /**
+     * Minimum delay from a leader heartbeat until the killed follower is restarted. Up to {@link #RESTART_JITTER} is
+     * added at random.
+     */
     private static final long RESTART_DELAY = 820 * MILLISECOND;
 
     private static final long RESTART_JITTER = 20 * MILLISECOND;
@@ -26,10 +29,16 @@ final class TimingTrials {
     /** Number of 1 KiB messages that fill a leader's log up to its 8 MiB compaction threshold. */
     private static final long MESSAGES_PER_SNAPSHOT = 7_300;
 
-    /** Trials with at least this many messages fill the leader's log enough for four catch-up rounds. */
+    /**
+     * Trials with at least this many messages fill the leader's log until a new replica needs four catch-up rounds of 2
+     * MiB each.
+     */
     private static final int FOUR_ROUNDS_MIN_MESSAGES = 100_000;
 
-    /** A log size that needs more than three catch-up rounds of 2 MiB. A random amount is added to it. */
+    /**
+     * A log size in bytes that needs four catch-up rounds of 2 MiB each. Up to {@link #FOUR_ROUNDS_SPREAD_BYTES} is
+     * added at random.
+     */
     private static final long FOUR_ROUNDS_MIN_BYTES = 6_600_000;
 
     private static final long FOUR_ROUNDS_SPREAD_BYTES = 1_500_000;
@@ -87,11 +96,12 @@ final class TimingTrials {
     // ---- replica replaced
 
     /**
-     * Times a peer-remove, from the request until stream info lists the replacement as current.
+     * Times a peer-remove, from the request until stream info lists the replacement replica as current.
      *
-     * <p>The request is sent in the second half of the leader's one-second heartbeat period, as the real ones evidently
-     * were: 57 of 60 real durations end less than 0.5 s after a whole second. The size of the leader's log determines
-     * the number of 2 MiB catch-up rounds; the real times for 100,000 messages correspond to four.
+     * <p>The request is sent in the second half of the leader's one-second heartbeat period. The real requests were
+     * evidently sent then too, because 57 of the 60 real durations exceed a whole number of seconds by less than 0.5 s.
+     * The size of the leader's log determines the number of 2 MiB catch-up rounds; the real times for 100,000 messages
+     * correspond to four rounds.
      */
     static long peerRemove(TimingFixture fixture, int messages) {
         SimServer leader = TimingFixture.requireLeader(fixture.streamLeader());
@@ -136,12 +146,13 @@ final class TimingTrials {
     // ---- lagging follower
 
     /**
-     * Times the start of a follower that missed messages, until the leader's stream info lists it as current.
+     * Repeatedly kills a follower, publishes messages, and measures the time from its restart until the leader's stream
+     * info lists it as current.
      *
-     * <p>As in the real series, the restarts repeat on one stream, so a failed leader snapshot carries over to later
-     * repetitions. The size of the log carries over too, but it grows in different steps because the real server
-     * batches more messages per entry. A random number of extra messages between repetitions spreads the log size as in
-     * the real series.
+     * <p>As in the real measurements, all repetitions use the same stream, so a failed leader snapshot also affects
+     * later repetitions. So does the size of the log, but the simulated log grows by different amounts because the real
+     * server batches more messages per entry. A random number of extra messages is published between repetitions so
+     * that the log size varies as it did in the real measurements.
      */
     static long[] restartLaggingFollowers(TimingFixture fixture, int repetitions, int missedMessages, int perSecond) {
         long[] elapsed = new long[repetitions];
@@ -175,9 +186,9 @@ final class TimingTrials {
     }
 
     /**
-     * Waits until late in the leader's heartbeat period, when the real followers were restarted. For the first real
-     * series this is inferred: no duration is below 2.2 s and most are just above a whole second. The second series was
-     * timed that way on purpose.
+     * Waits until late in the leader's heartbeat period, which is when the real followers were restarted. For the first
+     * set of real measurements this is inferred from the durations: none is below 2.2 s, and most slightly exceed a
+     * whole number of seconds. In the second set, the restarts were deliberately timed that way.
      */
     private static void waitUntilLateInHeartbeatPeriod(TimingFixture fixture, SimServer follower, int counter) {
         fixture.awaitHeartbeatResponse(follower);
@@ -202,7 +213,8 @@ final class TimingTrials {
     }
 
     /**
-     * Restarts both followers as soon as stream info shows no leader, and times the interval until the stream has one.
+     * Kills both followers, restarts them as soon as stream info shows no leader, and measures the time from the
+     * restart until the stream has a leader.
      */
     static long regainQuorum(TimingFixture fixture) {
         return timeStreamRecovery(fixture);

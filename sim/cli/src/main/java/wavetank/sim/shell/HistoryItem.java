@@ -11,12 +11,12 @@ import wavetank.sim.scenario.yaml.YamlNode;
  * An executed line in the session's history.
  *
  * @param text the input line
- * @param entry the entry that was executed
+ * @param entry the scenario timeline entry that the line was parsed into
  * @param node the entry as a YAML node
  * @param answers the replies to the command's prompts
- * @param start start time in µs after t0
- * @param end end time in µs after t0
- * @param failed whether the command failed or the condition timed out
+ * @param start start time in µs since the start of the timeline
+ * @param end end time in µs since the start of the timeline
+ * @param failed whether the command failed or the wait for a condition timed out
  */
 record HistoryItem(
         String text, TimelineEntry entry, YamlNode node, List<String> answers, long start, long end, boolean failed) {
@@ -24,7 +24,7 @@ record HistoryItem(
         answers = List.copyOf(answers);
     }
 
-    /** Returns whether the entry only waits, in which case a rewind can shorten it. */
+    /** Returns whether the entry only waits. Rewinding the session to a time within such an entry shortens the wait. */
     boolean isWait() {
         return entry.action().orElse(null) instanceof Action.Wait
                 || entry.action().isEmpty();

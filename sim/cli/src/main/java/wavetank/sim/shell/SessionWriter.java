@@ -10,7 +10,7 @@ import wavetank.sim.scenario.yaml.YamlNode;
 import wavetank.sim.scenario.yaml.YamlReader;
 import wavetank.sim.scenario.yaml.YamlWriter;
 
-/** Writer that converts a shell session to a scenario file that reproduces it. */
+/** Converts a shell session to a scenario file that reproduces it. */
 final class SessionWriter {
     /** Keys of the base scenario that the session replaces or that do not apply to it. */
     private static final List<String> OMITTED_KEYS =
@@ -21,8 +21,8 @@ final class SessionWriter {
     /**
      * Returns the scenario file's text.
      *
-     * @param base source of the scenario that the session started from
-     * @param now the session's current time, in µs after t0
+     * @param base YAML text of the scenario that the session started from
+     * @param now the session's current time, in µs since the start of the timeline
      */
     static String toYaml(String base, long seed, List<HistoryItem> history, long now) {
         YamlNode root = YamlReader.read("base", base).orElseThrow();

@@ -43,10 +43,10 @@ public final class ShellSession {
     /** The built-in commands that take no argument. */
     private static final List<String> NO_ARGUMENT_COMMANDS = List.of("undo", "history", "quit", "exit");
 
-    /** The history text of entries that came from the scenario's own timeline. */
+    /** The text that the history shows for entries that came from the scenario's own timeline. */
     private static final String PLAY = "play";
 
-    /** The outcome of a session, corresponding to the exit statuses of {@code run}. */
+    /** The outcome of a session, corresponding to the exit statuses of {@code wavetank run}. */
     public enum Status {
         OK,
         FAILED,
@@ -75,10 +75,10 @@ public final class ShellSession {
     private boolean echo = true;
 
     /**
-     * Creates a session at t0.
+     * Creates a session and advances it to the start of the timeline.
      *
      * @param sourceName the name to show as the file in error messages
-     * @param scenario the initial scenario; its timeline runs only on {@code play}
+     * @param scenario the initial scenario; its timeline runs only when the user enters {@code play}
      * @param text the scenario's source text
      * @param output receives the simulation's events
      * @param out receives the shell's own messages
@@ -150,19 +150,19 @@ public final class ShellSession {
     }
 
     /**
-     * Sets the runner for external programs. Only typed commands may use it; commands from a scenario's timeline never
-     * do.
+     * Sets the runner for external programs. Only commands that the user enters may use it; commands from a scenario's
+     * timeline never do.
      */
     public void setProgramRunner(ProgramRunner runner) {
         programRunner = runner;
     }
 
-    /** Sets whether input lines are echoed in the output, as in {@code run}. The default is true. */
+    /** Sets whether input lines are echoed in the output, as {@code wavetank run} does. The default is true. */
     public void setEcho(boolean enabled) {
         echo = enabled;
     }
 
-    /** Returns the virtual time in µs since t0. */
+    /** Returns the virtual time in µs since the start of the timeline. */
     public long time() {
         return run.time();
     }

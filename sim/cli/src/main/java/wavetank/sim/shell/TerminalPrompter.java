@@ -56,7 +56,7 @@ public final class TerminalPrompter implements Prompter {
         theme = newTheme;
     }
 
-    /** One prompt, from display to answer. */
+    /** Displays one prompt and reads the user's reply. */
     private interface Interaction<T> {
         T run() throws AbortedException;
     }

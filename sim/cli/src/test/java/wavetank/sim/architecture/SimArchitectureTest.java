@@ -146,7 +146,7 @@ final class SimArchitectureTest {
                 Arguments.of("wavetank.sim.loop", LayerViolations.CliUser.class));
     }
 
-    /** Checks the offending class as if it were in the given package. */
+    /** Applies the layer rule to the violating class as if that class were in the given package. */
     @ParameterizedTest
     @MethodSource("offenders")
     void detectsLayerViolation(String layer, Class<?> offender) {

@@ -28,20 +28,23 @@ import wavetank.sim.json.ResponseReader;
 
 /**
  * Checks how the reported status of an unavailable peer changes over time. The server is killed, stopped or paused at 0
- * s and returns at 20 s, while a message is published every 50 ms and the status is polled every 100 ms. The real
- * series, filtered to that server, are the CSV resources in {@code conformance/evolution}.
+ * s and is restarted or resumed at 20 s, while a message is published every 50 ms and the status is polled every 100
+ * ms. The expected time series were recorded on a real cluster. They are the CSV resources in
+ * {@code conformance/evolution}, which contain only the rows for that server.
  */
 final class PeerStatusEvolutionTest {
     /** Tolerance in ms: one heartbeat period plus one polling interval. */
     private static final long TOLERANCE_MILLIS = 1_100;
 
     /**
-     * A status shorter than this (ms) is ignored. A status that the next heartbeat ends can last almost a second, or be
-     * too short for any poll to see.
+     * A status that lasts no longer than this (ms) is ignored. A status that lasts only until the next heartbeat can
+     * persist for almost a second, or be too short for any poll to observe.
      */
     private static final long TRANSIENT_MILLIS = 950;
 
-    /** The spread of election timeouts in ms. */
+    /**
+     * Tolerance in ms for a status change that follows an election. It covers the range of the random election timeout.
+     */
     private static final long ELECTION_TOLERANCE_MILLIS = 6_000;
 
     private static final long DOWNTIME_MILLIS = 20_000;
@@ -87,7 +90,10 @@ final class PeerStatusEvolutionTest {
         return byRepetition;
     }
 
-    /** Appends a change, dropping transient statuses, which one series may catch and another miss. */
+    /**
+     * Appends a change and drops transient statuses, because polling may observe them in one series and miss them in
+     * another.
+     */
     private static void add(List<Change> changes, Change next) {
         Change last = changes.isEmpty() ? null : changes.get(changes.size() - 1);
         if (last != null && last.hasSameStatus(next)) {
@@ -205,7 +211,10 @@ final class PeerStatusEvolutionTest {
 
     // ---- comparison
 
-    /** A server that resumes from a pause may depose leaders, so most SIGSTOP series end when it resumes. */
+    /**
+     * A server that resumes from a pause may force leaders to step down, so most SIGSTOP series are compared only until
+     * it resumes.
+     */
     @ParameterizedTest
     @CsvSource({
         "SIGKILL, follower, stream, 23000",

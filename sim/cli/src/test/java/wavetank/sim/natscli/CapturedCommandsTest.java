@@ -23,7 +23,10 @@ import wavetank.sim.natscli.client.Dialer;
 import wavetank.sim.natscli.format.CliStyle;
 import wavetank.sim.natscli.prompt.Prompter;
 
-/** Replays every captured command and compares the requests, their order and bodies, the output and the exit status. */
+/**
+ * Replays every command captured from the real {@code nats} CLI in the simulated CLI, and compares the requests (order
+ * and bodies), the output and the exit status.
+ */
 class CapturedCommandsTest {
     private static final JsonMapper JSON = JsonMapper.builder().build();
     private static final Pattern RTT_CELL = Pattern.compile("^│ (\\S+) .* │ (\\d+)ms +│$", Pattern.MULTILINE);
@@ -103,8 +106,8 @@ class CapturedCommandsTest {
     }
 
     /**
-     * Masks the update age in bucket lists. The real CLI computes it from its own clock, the simulated one from the
-     * response.
+     * Masks the time since the last update in bucket lists. The real CLI computes it from its own clock, the simulated
+     * one from the response.
      */
     private static String maskBucketAges(String text) {
         boolean isList = text.contains("Key-Value Buckets") || text.contains("Object Store Buckets");
@@ -157,8 +160,8 @@ class CapturedCommandsTest {
     }
 
     /**
-     * Extracts each server's round-trip time (µs) from the captured output, the only place that records it. Equal times
-     * in a table are offset by 1 µs to keep the row order.
+     * Extracts each server's round-trip time (µs) from the captured output, the only place that records it. Each table
+     * row gets 1 µs more than the previous one, so that rows with equal times keep their order.
      */
     private static Map<String, Long> parseRtts(CommandCapture capture) {
         Map<String, Long> rtts = new TreeMap<>();

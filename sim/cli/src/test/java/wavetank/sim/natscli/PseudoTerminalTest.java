@@ -122,7 +122,7 @@ class PseudoTerminalTest {
         }
     }
 
-    /** Reads the screens of the process and types the captured input at each. */
+    /** Reads the screens of the process and, at each screen, types the captured input. */
     private static final class TerminalDriver implements AutoCloseable {
         private final Process process;
         private final InputStream stdout;

@@ -10,9 +10,10 @@ import wavetank.core.raft.RaftProfile;
  * The configuration of the invariant checkers.
  *
  * @param serverNames server names by index; a live view that may grow
- * @param versions the profiles that servers run or have run; a live view that may grow
+ * @param versions the Raft profiles (server versions) that servers run or have run; a live view that may grow
  * @param skip the invariants that are not checked
- * @param checkInterval check log matching (S2) and state machine safety (S5) every N events per group; at least 1
+ * @param checkInterval the number of a Raft group's events between checks of log matching (S2) and state machine
+ *     safety (S5); at least 1
  * @param faultActive whether a fault is currently active
  * @param clockSkewed whether any server's wall clock has been skewed
  */

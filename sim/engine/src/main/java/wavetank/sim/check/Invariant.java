@@ -32,13 +32,13 @@ public enum Invariant {
     /** The persisted term never decreases, and a member votes at most once per term. */
     S7("monotonic term and vote", Waiver.VOTE_LOSS),
     /**
-     * Applied ≤ processed ≤ commit ≤ last index, and a snapshot covers only applied entries unless it was just loaded
-     * or received.
+     * Applied index ≤ processed index ≤ commit index ≤ last index, and a snapshot covers only applied entries unless it
+     * was just loaded or received.
      */
     S8("index order", Waiver.MEMBERSHIP_CHANGE_IGNORED, Waiver.GROUP_REBOOTSTRAPPED, Waiver.SNAPSHOT_LOST),
     /**
-     * Raft dissertation §4.1: at most one membership change is uncommitted. Not checked for 2.12.1, which does not
-     * enforce this.
+     * Raft dissertation §4.1: at most one membership change is uncommitted. Not checked for nats-server 2.12.1, which
+     * does not enforce this.
      */
     S9("one change at a time", Waiver.MEMBERSHIP_CHANGE_IGNORED),
     /** Only votes from members count. */
@@ -155,7 +155,10 @@ public enum Invariant {
         return title;
     }
 
-    /** Returns the waivers of this invariant, any one of which is sufficient. */
+    /**
+     * Returns the conditions under which a violation of this invariant is a known NATS anomaly. Any one of them is
+     * sufficient.
+     */
     public ImmutableSet<Waiver> waivers() {
         return waivers;
     }

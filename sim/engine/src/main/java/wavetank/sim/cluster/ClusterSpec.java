@@ -14,7 +14,7 @@ import wavetank.sim.net.Latency;
  *
  * @param epoch wall-clock time at the start of the run
  * @param servers in topology order; a server's position is its peer index
- * @param profile the initial version of all servers
+ * @param profile the nats-server version whose behavior all servers initially simulate
  */
 public record ClusterSpec(
         long seed,
@@ -79,12 +79,13 @@ public record ClusterSpec(
     /** Latencies of a disk write and of an fsync. */
     public record Disk(Latency write, Latency sync) {
         /**
-         * The default latencies: 30 µs per write, and lognormal syncs with a median of 1.6 ms and a 99th percentile of
-         * 13 ms.
+         * The default latencies: 30 µs per write, and a lognormal fsync latency with a median of 1.6 ms and a 99th
+         * percentile of 13 ms.
          *
-         * <p>The median is fitted to measured leadership transfers, which take four to five synced writes in sequence
-         * (0.7 ms each on an idle machine). The spread comes from synced writes on a loaded machine, with median : p95
-         * : p99 = 1 : 4.7 : 8.2; it was not validated against the transfer times.
+         * <p>The median is fitted to the measured duration of leadership transfers, each of which takes four to five
+         * consecutive synced writes (0.7 ms each on an idle machine). The spread is taken from synced writes on a
+         * loaded machine, where the 95th and 99th percentiles were 4.7 and 8.2 times the median. The spread was not
+         * validated against the transfer times.
          */
         public static final Disk DEFAULT = new Disk(Latency.fixed(30), Latency.lognormal(1_600, 13_000));
 

@@ -18,8 +18,8 @@ import wavetank.sim.cluster.raft.StorageLoss;
 import wavetank.sim.net.Latency;
 
 /**
- * Injects disk faults: corruption, failed writes, lost syncs and slowness. Corruption is detected when a file is read,
- * at the next start.
+ * Injects disk faults: corruption, failed writes, syncs that persist nothing, and high latency. Corruption is detected
+ * only when the server next starts and reads the file.
  */
 public final class DiskController {
     /** Bytes per read during recovery. */
@@ -94,7 +94,10 @@ public final class DiskController {
         server.disk().corruptIndexes();
     }
 
-    /** Returns random numbers in [0, 1) that are independent of those used for stream files. */
+    /**
+     * Returns a source of random numbers in [0, 1) for corrupting one Raft group's files. The numbers are independent
+     * of those used for stream files.
+     */
     private DoubleSupplier randomNumbers(SimServer server, SimServer.StoredGroup stored) {
         long[] draw = {0};
         long store = -1L - stored.storage().storeNumber();
@@ -102,8 +105,8 @@ public final class DiskController {
     }
 
     /**
-     * Makes the snapshots of the matching groups unreadable. Without the meta group's snapshot, the server may lose any
-     * other group too.
+     * Makes the snapshots of the matching groups unreadable. If the meta group's snapshot is among them, the server may
+     * also lose its data for any other group, because that snapshot holds the stream and consumer assignments.
      */
     public void corruptSnapshots(SimServer server, Predicate<String> groupFilter) {
         List<String> affected = new ArrayList<>();
@@ -165,8 +168,8 @@ public final class DiskController {
     // ---- speed
 
     /**
-     * Returns the time in µs that a starting server needs to scan messages that have no index. A clean shutdown writes
-     * the index.
+     * Returns the time in µs that a starting server needs to scan the message files that no index file covers. A clean
+     * shutdown writes the index file.
      */
     public long recoveryScanTime(SimServer server, Latency blockLatency) {
         long blocks = server.disk().bytesWithoutIndex() / READ_BLOCK_BYTES;

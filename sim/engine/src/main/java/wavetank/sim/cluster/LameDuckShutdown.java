@@ -14,8 +14,8 @@ import wavetank.sim.cluster.raft.MultiRaftRuntime;
  */
 final class LameDuckShutdown {
     /**
-     * Maximum time between two client disconnects, as in NATS. Without it, even a few clients would be spread over the
-     * whole lame-duck period.
+     * Maximum time between two client disconnects, as in NATS. Without it, disconnecting even a few clients would take
+     * the whole lame-duck period.
      */
     private static final long MAX_CLOSE_INTERVAL = Micros.SECOND;
 

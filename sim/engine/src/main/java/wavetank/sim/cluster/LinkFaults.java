@@ -38,7 +38,10 @@ public final class LinkFaults {
         cut(from, to, true);
     }
 
-    /** Like {@link #cut}, but messages are only delayed and arrive as soon as the link is healed. */
+    /**
+     * Stalls the link from one server to another. Unlike with {@link #cut}, messages are not dropped: they are held and
+     * arrive as soon as the link is healed.
+     */
     public void clog(SimServer from, SimServer to) {
         cut(from, to, false);
     }
@@ -53,8 +56,8 @@ public final class LinkFaults {
     }
 
     /**
-     * Closes the connection if the same cut is still active. A cut in either direction leaves the pings of both ends
-     * without a response.
+     * Closes the connection as stale if the cut that began at {@code since} is still active. A cut in one direction is
+     * enough, because it blocks one server's pings and its responses to the other server's pings.
      */
     private void closeIfStale(SimServer from, SimServer to, long since) {
         Link link = routes.link(from, to);
@@ -73,7 +76,7 @@ public final class LinkFaults {
         routes.reset(a, b);
     }
 
-    /** Removes one cut or clog from the link. Disconnected servers then reconnect. */
+    /** Undoes one call of {@link #cut} or {@link #clog} on the link. Disconnected servers then reconnect. */
     public void heal(SimServer from, SimServer to) {
         runtime.linkController().heal(from.index(), to.index());
         redial(from, to);
@@ -116,7 +119,7 @@ public final class LinkFaults {
         runtime.linkController().setLatency(from.index(), to.index(), latency);
     }
 
-    /** Returns the link's current impairment. */
+    /** Returns the link's current impairment, such as its loss rate and bandwidth limit. */
     public Impairment impairment(SimServer from, SimServer to) {
         return routes.link(from, to).impairment();
     }

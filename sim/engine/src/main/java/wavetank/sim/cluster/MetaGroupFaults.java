@@ -5,7 +5,7 @@ import wavetank.core.server.meta.MetaGroup;
 import wavetank.sim.cluster.host.CrashSignal;
 import wavetank.sim.cluster.raft.GroupMember;
 
-/** Injects faults into one server's member of the meta group, like the nats-server tests do. */
+/** Injects faults into the meta group's Raft node on one server, as the nats-server tests do. */
 public final class MetaGroupFaults {
     public static final String META = MetaGroup.NAME;
 

@@ -20,6 +20,7 @@ import wavetank.sim.cluster.raft.MultiRaftRuntime;
  */
 final class ProcessManager {
     private static final long SHUTDOWN_FLUSH_TIME = 20 * MILLISECOND;
+    /** Time in µs that a server entering lame-duck mode allows for its leadership transfers to complete. */
     private static final long LAME_DUCK_PAUSE = SECOND;
 
     private final MultiRaftRuntime runtime;
@@ -168,8 +169,8 @@ final class ProcessManager {
     }
 
     /**
-     * Makes a peer close its stale connection to a paused server, unless by then the server has resumed or the peer is
-     * paused too.
+     * Schedules a peer to close its connection to a paused server when the stale-connection timeout expires, unless by
+     * then the server has resumed or the peer is paused too.
      */
     private void scheduleStaleConnectionClose(SimServer paused, SimServer other) {
         long pauseId = lastPauseId[paused.index()];

@@ -23,8 +23,8 @@ import wavetank.sim.net.Latency;
 import wavetank.sim.net.LinkMatrix;
 
 /**
- * Raft groups on simulated servers, without JetStream: the engine of {@link SimCluster} for benchmarks and protocol
- * property tests.
+ * A simulation of Raft groups without JetStream, for benchmarks and property tests of the protocol. It uses the same
+ * Raft runtime as {@link SimCluster}.
  *
  * <p>Servers are numbered from 0 and start out running and connected. Time advances only when the caller steps or runs
  * the simulation. All times are virtual µs.
@@ -152,7 +152,10 @@ public final class RaftSimulation {
         return runUntil(30 * SECOND, () -> simulationGroups.stream().allMatch(RaftSimulationGroup::hasStableLeader));
     }
 
-    /** Returns the number of events so far, including those that were skipped while groups were quiesced. */
+    /**
+     * Returns the number of events so far, including the heartbeat events of idle groups that were skipped (see
+     * {@link #skipHeartbeats}).
+     */
     public long eventCount() {
         return loop.eventCount();
     }
@@ -167,7 +170,10 @@ public final class RaftSimulation {
         return runtime.digest();
     }
 
-    /** Sets whether idle groups may be quiesced. This affects only the speed of the simulation. */
+    /**
+     * Sets whether the simulator may skip the heartbeats of idle Raft groups. This affects only the speed of the
+     * simulation.
+     */
     public void skipHeartbeats(boolean skip) {
         runtime.setSkipHeartbeats(skip);
     }
@@ -183,7 +189,7 @@ public final class RaftSimulation {
         return servers.get(server).state() == ServerState.UP;
     }
 
-    /** Simulates SIGKILL: the server's members stop immediately and its connections close. Its files survive. */
+    /** Simulates SIGKILL: the server's Raft nodes stop immediately and its connections close. Its files survive. */
     public void kill(int server) {
         assert isUp(server) || isPaused(server) : server + " is not running";
         servers.get(server).halt(ServerState.KILLED);
@@ -272,7 +278,7 @@ public final class RaftSimulation {
         runtime.linkController().setLatency(from, to, latency);
     }
 
-    /** Cuts one direction of a link. Messages are held until it is healed. */
+    /** Cuts one direction of a link. Messages are dropped, and retransmitted after the link is healed. */
     public void cut(int from, int to) {
         runtime.linkController().cut(from, to, true);
     }

@@ -149,8 +149,8 @@ public final class RaftSimulationGroup {
     }
 
     /**
-     * Starts a new member whose peer set is itself plus the leader's peers. It does not campaign until it has data, and
-     * becomes part of the group through {@link #addPeer}.
+     * Starts a new member on the server, with a peer set that consists of itself and the leader's peers. It does not
+     * campaign until it has data, and the group accepts it as a peer only after {@link #addPeer}.
      */
     public void join(int server) {
         assert !runsOn(server) && leader != RaftView.NO_PEER : server;
@@ -189,7 +189,8 @@ public final class RaftSimulationGroup {
     }
 
     /**
-     * Returns the group's storage on the server, or null. Do not retain a running member's storage while time advances.
+     * Returns the group's storage on the server, or null. If the member is running, the reference is valid only until
+     * virtual time advances.
      */
     public @Nullable RaftStorage storage(int server) {
         return simulation.storage(group.name, server);

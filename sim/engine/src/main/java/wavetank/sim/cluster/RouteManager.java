@@ -102,8 +102,9 @@ final class RouteManager {
     }
 
     /**
-     * Returns the time in µs until {@code other} closes a connection that goes silent now, which happens on the third
-     * ping timer (NATS {@code processPingTimer}).
+     * Returns the time in µs until {@code other} closes its connection to the first server as stale, if that server
+     * stops responding now. The connection is closed when the ping timer fires for the third time (NATS
+     * {@code processPingTimer}).
      */
     long staleAfter(SimServer silent, SimServer other) {
         long interval = pingInterval(other, silent);

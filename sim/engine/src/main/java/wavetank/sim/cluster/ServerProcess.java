@@ -36,8 +36,8 @@ import wavetank.sim.json.AdvisoryJson;
 import wavetank.sim.json.ResponseWriter;
 
 /**
- * One incarnation of a server process, and the runtime that its {@link JetStreamServer} sees. Tasks that it schedules
- * are dropped when it ends.
+ * One incarnation of a server process, from start to exit. It provides the runtime services that its
+ * {@link JetStreamServer} uses. Scheduled tasks are dropped when the process ends.
  */
 final class ServerProcess implements ServerRuntime {
     private final ServerTransport transport;
@@ -75,7 +75,10 @@ final class ServerProcess implements ServerRuntime {
         this.sourceTraffic = new SourceTrafficPublisher(router.interestTable(host.index()));
     }
 
-    /** Runs an action on the host's process: now, after it resumes, or never if no process is running. */
+    /**
+     * Runs an action in the host's process. The action is deferred while the process is paused, and dropped if no
+     * process is running.
+     */
     static void runOn(SimServer host, Consumer<ServerProcess> action) {
         JetStreamServer running = host.serverOrNull();
         if (running != null) {

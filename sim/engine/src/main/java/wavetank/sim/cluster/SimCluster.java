@@ -166,7 +166,10 @@ public final class SimCluster {
         return runtime.digest();
     }
 
-    /** Sets whether idle groups may be quiesced. This affects only the speed of the simulation. */
+    /**
+     * Sets whether the simulator may skip the heartbeats of idle Raft groups. This affects only the speed of the
+     * simulation.
+     */
     public void skipHeartbeats(boolean skip) {
         runtime.setSkipHeartbeats(skip);
     }
@@ -252,7 +255,10 @@ public final class SimCluster {
         processes.resume(host);
     }
 
-    /** Returns the injector for crashes in the middle of a step. */
+    /**
+     * Returns the injector that crashes a server at a specific point while it handles an event, such as between two
+     * disk writes.
+     */
     public CrashPoints crashPoints() {
         return runtime.crashPoints();
     }
@@ -292,7 +298,10 @@ public final class SimCluster {
         host.wipe();
     }
 
-    /** Returns whether every server has a status report from every server, which placement requires. */
+    /**
+     * Returns whether every server has received a statistics report (STATSZ) from every server. Replica placement
+     * requires these reports.
+     */
     public boolean haveAllServersReported() {
         for (SimServer server : servers) {
             ServerInspector inspector = server.inspectorOrNull();
@@ -329,7 +338,11 @@ public final class SimCluster {
         return connect(server, account, user, ClientLibrary.NONE);
     }
 
-    /** Connects a client that identifies its library to a running server. */
+    /**
+     * Connects a client to a running server.
+     *
+     * @param library the client library that the client reports to the server
+     */
     public SimClient connect(SimServer server, String account, String user, ClientLibrary library) {
         return clientTransport.connect(nextConnectionId(), server, account, user, library);
     }
@@ -374,7 +387,10 @@ public final class SimCluster {
                 .attachProtocol(receiver, echo, wantsNoResponders);
     }
 
-    /** Runs an action in the server's process: now, after it resumes, or never if no process is running. */
+    /**
+     * Runs an action in the server's process. The action is deferred while the process is paused, and dropped if no
+     * process is running.
+     */
     public void runInProcess(SimServer server, Runnable action) {
         server.runInProcess(action);
     }

@@ -46,7 +46,7 @@ public final class SimServer extends Host {
     /** Time between syncs of a store, in µs; 0 to sync every write. */
     private long syncInterval;
 
-    /** Whether a process is syncing the stores. */
+    /** Whether writes are being synced to disk. True from the start of a process until it ends. */
     private boolean syncing;
 
     private RaftProfile profile;
@@ -109,7 +109,7 @@ public final class SimServer extends Host {
     }
 
     /**
-     * Begins a new incarnation: recovers the files and starts syncing them.
+     * Begins a new incarnation, that is, a new process on this machine: recovers the files and starts syncing them.
      *
      * @param interval time between syncs in µs; 0 to sync every write
      */
@@ -127,12 +127,15 @@ public final class SimServer extends Host {
         setSyncing(true);
     }
 
-    /** Attaches the JetStream process of the current incarnation. */
+    /** Sets the JetStream server that runs in the current process. */
     void attach(JetStreamServer process) {
         setProcess(process);
     }
 
-    /** Enters a shutdown state in which the process keeps running. Pending crash points are disarmed. */
+    /**
+     * Enters a shutdown state in which the process keeps running. Injected crashes that have not occurred yet are
+     * canceled.
+     */
     void beginShutdown(ServerState shutdownState) {
         runtime.crashPoints().disarm(this);
         setState(shutdownState);

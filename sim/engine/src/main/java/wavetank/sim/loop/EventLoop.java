@@ -12,7 +12,7 @@ import wavetank.core.kernel.Event;
  * <p>All times are virtual µs since the start of the run. Events run in the order defined by {@link EventQueue}.
  */
 public final class EventLoop {
-    /** Handler for all events other than tasks. */
+    /** Handler for all events other than tasks. A task is an event that runs a {@link Runnable}. */
     public interface Handler {
         /** Handles the event and all work that it triggers. */
         void handle(Event event);
@@ -20,13 +20,17 @@ public final class EventLoop {
         /** Processes the work triggered by the task that has just run. */
         void afterTask();
 
-        /** Returns the number of events that the handler has accounted for without putting them through the loop. */
+        /**
+         * Returns the number of skipped events: those whose effects the handler computed directly instead of scheduling
+         * them.
+         */
         default long skippedEvents() {
             return 0;
         }
 
         /**
-         * Stops skipping events until the current run ends, because the caller inspects the state after every event.
+         * Stops skipping events until the current run or step call returns, because the caller inspects the state after
+         * every event.
          */
         default void stopSkipping() {}
     }
@@ -39,13 +43,13 @@ public final class EventLoop {
 
     private boolean running;
 
-    /** Scheduling time of the current event; NEVER if all events up to {@link #now} have run. */
+    /** The time at which the current event was scheduled; NEVER if all events up to {@link #now} have run. */
     private long currentScheduledAt;
 
     /** Raft group of the current event. */
     private int currentGroup;
 
-    /** Whether the current or most recent run inspects the state after every event. */
+    /** Whether the caller of the current or most recent run or step method inspects the state after every event. */
     private boolean singleStepping;
 
     private @Nullable Runnable afterEachEvent;
@@ -64,7 +68,10 @@ public final class EventLoop {
         return handledEvents + handler.skippedEvents();
     }
 
-    /** Returns whether an event with this time, scheduling time and group would already have run. */
+    /**
+     * Returns whether an event of Raft group {@code group} that was scheduled at {@code scheduledAt} and is due at
+     * {@code time} would already have run.
+     */
     public boolean isPast(long time, long scheduledAt, int group) {
         return time < now
                 || (time == now
@@ -99,7 +106,8 @@ public final class EventLoop {
     }
 
     /**
-     * Reschedules a held event at {@code time}, ahead of events at that time that are at an earlier stage of delivery.
+     * Reschedules an event whose delivery was suspended. Among the events due at {@code time}, it runs before those
+     * that are at an earlier stage of delivery than {@code stage}.
      */
     public void release(Event event, long time, WaitStage stage) {
         event.time = time;
@@ -121,14 +129,16 @@ public final class EventLoop {
         schedule(new TaskEvent(time, action));
     }
 
-    /** Returns an unscheduled task, for callers that queue it before it runs. */
+    /**
+     * Wraps {@code action} in an event without scheduling it, for callers that keep the event in a queue of their own.
+     */
     public static Event task(Runnable action) {
         return new TaskEvent(0, action);
     }
 
     /**
-     * Runs {@code action} as an event of {@code group} every {@code period} µs, starting at {@code firstTime}. Each run
-     * follows the events that were scheduled earlier for the same time.
+     * Runs {@code action} as an event of Raft group {@code group} every {@code period} µs, starting at
+     * {@code firstTime}. Each execution comes after the events that were scheduled earlier for the same time.
      */
     public void every(long firstTime, long period, int group, Runnable action) {
         scheduleRepeating(new TaskEvent(firstTime, period, group, action));

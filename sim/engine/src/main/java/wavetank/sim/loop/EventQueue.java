@@ -5,18 +5,18 @@ import org.jspecify.annotations.Nullable;
 import wavetank.core.kernel.Event;
 
 /**
- * Allocation-free priority queue of events, ordered by time, scheduling time, group and insertion order. Events cannot
- * be cancelled.
+ * Allocation-free priority queue of events, ordered by due time, scheduling time (when the event was scheduled), Raft
+ * group and insertion order. Events cannot be cancelled.
  *
  * <p>Most events are messages. Only a few are in flight at once and their order is random, so comparison-based sorting
  * suffers from branch mispredictions. Instead, each such event takes one of 16 slots with an integer key that encodes
- * its position, and the minimum key is found without branches. Timers, bursts and other events that get no slot go to a
- * {@link TimingWheel}.
+ * its position in the order, and the minimum key is found without branches. Timers, bursts and other events that get no
+ * slot go to a {@link TimingWheel}.
  *
  * <p>Keys are valid for one window of 65 ms. Within a window, events enter the slots in (scheduling time, group) order,
- * so a serial number can stand for both. An event that falls within the window but cannot get a slot ends the window,
- * and all slotted events move to the wheel. Of two events that compare equal, the one in the wheel is therefore always
- * the older.
+ * so a serial number can replace these two sort keys. An event that falls within the window but cannot get a slot ends
+ * the window, and all events in the slots move to the wheel. If an event in the wheel and one in a slot compare equal,
+ * the one in the wheel was therefore inserted first.
  */
 public final class EventQueue {
     private static final int SLOTS = 16;
@@ -27,7 +27,7 @@ public final class EventQueue {
     private static final int EMPTY_KEY = Integer.MAX_VALUE;
     private static final long WINDOW_MICROS = EMPTY_KEY >> TIME_SHIFT;
 
-    /** An event due within this many µs justifies starting a new window. */
+    /** An event beyond the current window starts a new window only if its delay is less than this many µs. */
     private static final long SHORT_DELAY = WINDOW_MICROS / 4;
 
     private final TimingWheel wheel = new TimingWheel();
@@ -50,7 +50,10 @@ public final class EventQueue {
     /** Events with a key below this bound precede every event in the wheel. */
     private int wheelKeyBound;
 
-    /** Sentinel of the list of events that the next {@link #poll} will place, in insertion order. */
+    /**
+     * Sentinel of the list of events that got no slot in {@link #schedule}. The next {@link #poll} moves them, in
+     * insertion order, to a slot or to the wheel.
+     */
     private final Event deferred = new TimingWheel.Sentinel();
 
     private Event lastDeferred = deferred;
@@ -76,7 +79,10 @@ public final class EventQueue {
         }
     }
 
-    /** Returns whether the event got a slot. If it did not, no equal event gets one before the next {@link #poll}. */
+    /**
+     * Puts the event into a slot if possible and returns whether it succeeded. After a failure, no event that compares
+     * equal gets a slot before the next {@link #poll}, which preserves insertion order.
+     */
     private boolean tryInsertIntoSlot(Event event) {
         long offset = event.time - windowStart;
         long rank = rank(event);
@@ -104,8 +110,8 @@ public final class EventQueue {
     }
 
     /**
-     * Places the deferred events. This is kept out of {@link #schedule} because even a rare call there forces the
-     * compiled code of every sender to save its registers.
+     * Moves each deferred event to a slot or to the wheel. This is kept out of {@link #schedule} because even a rarely
+     * executed call there forces the JIT-compiled code of every caller to spill its registers.
      */
     private void placeDeferred() {
         Event event = deferred.next;

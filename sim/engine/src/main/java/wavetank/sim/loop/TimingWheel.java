@@ -6,14 +6,15 @@ import org.jspecify.annotations.Nullable;
 import wavetank.core.kernel.Event;
 
 /**
- * Hierarchical timing wheel that orders events by time, scheduling time, group and insertion order. It does not
- * allocate, and events cannot be cancelled.
+ * Hierarchical timing wheel that orders events by due time, scheduling time (when the event was scheduled), Raft group
+ * and insertion order. It does not allocate, and events cannot be cancelled.
  *
  * <p>The earliest events are kept in a sorted list and all others in the wheel. Each level has 64 slots; a slot covers
  * 1 µs on the lowest level and 64 lower-level slots on the others. An event is stored on the level of the highest
- * base-64 digit in which its time differs from the clock, so the next slot is the first occupied slot of the lowest
- * occupied level. When the list is empty, that slot becomes the list if it holds few events or covers a single
- * microsecond; otherwise it cascades to the lower levels. A list that grows too long moves its tail to the wheel.
+ * base-64 digit in which its time differs from {@link #clock}, so the next slot is the first occupied slot of the
+ * lowest occupied level. When the list is empty, the events of that slot move to the list if they are few or the slot
+ * covers a single microsecond; otherwise they are redistributed over the lower levels. A list that grows too long moves
+ * its tail to the wheel.
  *
  * <p>A small queue is therefore just a list, and inserting a message among thousands of timers also takes only a few
  * comparisons.
@@ -23,7 +24,10 @@ final class TimingWheel {
     private static final int SLOTS = 1 << BITS_PER_LEVEL;
     private static final int LEVELS = (63 + BITS_PER_LEVEL - 1) / BITS_PER_LEVEL;
 
-    /** A slot with more events than this cascades instead of becoming the list. */
+    /**
+     * If a slot has more events than this, they are redistributed over the lower levels instead of moving to the sorted
+     * list.
+     */
     private static final int MAX_LISTED_SLOT_SIZE = 16;
 
     /** An insertion that needs more comparisons than this shortens the list. */
@@ -56,7 +60,7 @@ final class TimingWheel {
     /** Bit set of the non-empty levels. */
     private int occupiedLevels;
 
-    /** Lower bound of all event times. */
+    /** The wheel's current time, which is a lower bound of all event times. */
     private long clock;
 
     private long size;
@@ -172,7 +176,8 @@ final class TimingWheel {
     }
 
     /**
-     * Moves the tail of the list to the wheel. The list then ends before {@code time}, or at it if it equals the clock.
+     * Moves the tail of the list to the wheel. The remaining events are all due before {@code time}, or exactly at
+     * {@code time} if that equals {@link #clock}.
      */
     private void shortenList(long time) {
         long end = time == clock ? clock : endOfSlot(clock, levelOf(time));
@@ -231,8 +236,8 @@ final class TimingWheel {
     }
 
     /**
-     * Refills the empty list from the next slot, or cascades that slot to the lower levels. Returns false if no slot
-     * starts by {@code limit}.
+     * Refills the empty list from the next slot, or redistributes that slot's events over the lower levels. Returns
+     * false if no occupied slot starts at or before {@code limit}.
      */
     private boolean refill(long limit) {
         if (occupiedLevels == 0) {

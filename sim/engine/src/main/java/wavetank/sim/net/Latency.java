@@ -6,8 +6,9 @@ import java.util.List;
 /**
  * Distribution of delays in µs, stored as a quantile table so that sampling is one array lookup.
  *
- * <p>Tables are computed with {@link StrictMath} and are identical on every platform. A table with delays above half an
- * hour has a resolution of a few µs.
+ * <p>Tables are computed with {@link StrictMath} and are identical on every platform. If the largest delay exceeds 2^31
+ * µs (about 36 minutes), all delays are rounded down to a multiple of a power of two so that they fit into an
+ * {@code int}.
  */
 public final class Latency {
     private static final int BITS = 12;

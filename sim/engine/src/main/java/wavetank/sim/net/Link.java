@@ -9,9 +9,10 @@ import wavetank.core.kernel.Micros;
 import wavetank.core.kernel.RandomSource;
 
 /**
- * One direction of the connection between two servers: connection state, latency, cuts and impairments.
+ * One direction of the connection between two servers: its connection state, latency and faults. A fault either cuts
+ * the link, which blocks all traffic, or applies an {@link Impairment}.
  *
- * <p>Like TCP, a cut link holds messages in order until it is healed. All times are virtual µs.
+ * <p>As with TCP, messages sent over a cut link are held in order until the cut is healed. All times are virtual µs.
  */
 public final class Link {
     /** Initial and maximum TCP retransmission timeout, in µs. */
@@ -36,7 +37,10 @@ public final class Link {
     /** Time until which messages are held: {@link #openAt}, or {@link Micros#NEVER} while the link is cut. */
     private long blockedUntil;
 
-    /** Time at which the link reopens after its last cut was healed. */
+    /**
+     * Time at which delivery resumes after the last cut was healed. It is later than the time of healing if dropped
+     * messages must wait for a TCP retransmission.
+     */
     private long openAt;
 
     private int cutCount;
@@ -57,18 +61,24 @@ public final class Link {
     /** Messages waiting for bandwidth. */
     private final Deque<QueuedMessage> queue = new ArrayDeque<>();
 
-    /** Departure times of the queued datagrams; tracked only if the capacity is limited. */
+    /** Times at which the queued datagrams finish transmission; tracked only if the capacity is limited. */
     private final LongArrayFIFOQueue datagramDepartures = new LongArrayFIFOQueue(0);
 
-    /** A lost message and the messages behind it, awaiting retransmission; null if there are none. */
+    /**
+     * A lost message that awaits retransmission, followed by the later messages that must not overtake it; null if
+     * there are none.
+     */
     private @Nullable Deque<Event> retransmitQueue;
 
-    /** Time at which all messages sent under impairment have been transmitted. */
+    /** Time at which the link finishes transmitting the messages for which {@link #transmit} reserved bandwidth. */
     private long transmitterFreeAt;
 
     private long lastArrival;
 
-    /** Number of messages sent under impairment; an input to their random draws. */
+    /**
+     * Number of messages sent while the link was impaired. It is mixed into the random numbers drawn for each such
+     * message.
+     */
     private long impairedSendCount;
 
     private @Nullable Deque<Event> stalled;
@@ -78,7 +88,7 @@ public final class Link {
         this.latency = latency;
     }
 
-    /** Returns the unique number of this link, which is an input to its random draws. */
+    /** Returns the unique number of this link, which is mixed into the random numbers drawn for its messages. */
     public int number() {
         return number;
     }
@@ -162,9 +172,10 @@ public final class Link {
     }
 
     /**
-     * Returns when a message blocked at {@code now} is retried, or {@link Micros#NEVER} if it must be
-     * {@linkplain #stall stalled}. If the link is cut again before it reopens, the earlier retry time still applies,
-     * which keeps the messages in order.
+     * Returns the time of the next delivery attempt for a message that is blocked at {@code now}, or
+     * {@link Micros#NEVER} if the message must be {@linkplain #stall held} until the cut is healed. If the link is cut
+     * again before delivery resumes, the attempt that was already scheduled still applies, which keeps the messages in
+     * order.
      */
     public long nextDeliveryAttemptTime(long now) {
         return now < openAt ? openAt : blockedUntil;
@@ -205,11 +216,11 @@ public final class Link {
     }
 
     /**
-     * Removes one cut. Without cuts the link reopens: at the next retransmission if messages were dropped, otherwise
-     * immediately.
+     * Removes one cut. If it was the last one, delivery resumes at the next TCP retransmission if messages were
+     * dropped, and otherwise immediately.
      *
-     * @return the stalled messages in order, to be delivered at {@link #nextDeliveryAttemptTime}; empty if the link is still
-     *     cut
+     * @return the stalled messages in order, to be delivered at {@link #nextDeliveryAttemptTime}; empty if the link
+     *     is still cut
      */
     public Deque<Event> heal(long now) {
         assert cutCount > 0 : number + " is not cut";
@@ -237,7 +248,10 @@ public final class Link {
 
     // ---- impairments
 
-    /** Returns whether messages are subject to latency only. */
+    /**
+     * Returns whether the link has no impairment and no remaining effects of an earlier one, so that latency is the
+     * only delay.
+     */
     public boolean isUnimpaired(long now) {
         return !degraded || checkRecovered(now);
     }
@@ -257,7 +271,7 @@ public final class Link {
         degraded |= impaired;
     }
 
-    /** Returns the number of the next message sent under impairment. */
+    /** Returns a new sequence number for a message that is sent while the link is impaired. */
     public long nextSendNumber() {
         return impairedSendCount++;
     }
@@ -299,7 +313,7 @@ public final class Link {
         return retransmitQueue != null;
     }
 
-    /** Queues a lost message, or a message behind one, for retransmission. */
+    /** Queues a lost message for retransmission, or a later message that must not overtake a lost one. */
     public void queueForRetransmission(Event message) {
         retransmitQueue = append(retransmitQueue, message);
     }

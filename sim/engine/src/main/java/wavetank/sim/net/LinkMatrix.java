@@ -47,8 +47,9 @@ public final class LinkMatrix {
     }
 
     /**
-     * Closes the connection gracefully from the {@code from} side, as TCP does when a process exits. Messages that it
-     * has written are still delivered unless a new connection opens first; messages sent to it are lost.
+     * Closes the connection gracefully from the {@code from} side, as TCP does when a process exits. Messages that
+     * {@code from} has already sent are still delivered unless a new connection opens first. Messages in flight to
+     * {@code from} are lost.
      */
     public void closeGracefully(int from, int to) {
         link(from, to).drain();

@@ -35,10 +35,10 @@ record FaultSchedule(RaftProfile profile, int peers, long seed, NetworkProfile n
         SNAPSHOT,
         PAUSE_APPLY,
         RESUME_APPLY,
-        /** Adds a peer. This kind and the next change the membership. */
+        /** Adds a peer. */
         ADD,
         REMOVE,
-        /** Wipes a disk. This kind and the following ones lose stored data. */
+        /** Erases a server's disk. */
         WIPE,
         CORRUPT_SNAPSHOT,
         POWER_OFF;

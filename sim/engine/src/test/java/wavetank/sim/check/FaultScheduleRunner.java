@@ -30,13 +30,16 @@ final class FaultScheduleRunner {
     private static final long MIN_FAULT_DURATION = 5 * MINUTE;
     private static final int SNAPSHOT_INTERVAL = 40;
 
-    /** Ten failed election rounds plus network delay. */
+    /** Time allowed for electing a leader: ten failed election rounds plus network delay. */
     private static final long LEADER_TIMEOUT = 182 * SECOND;
 
     /** Time allowed for catching up once there is a leader. */
     private static final long CATCHUP_TIMEOUT = 150 * SECOND;
 
-    /** More terms than this during the catch-up timeout indicate competing candidates and not a stuck member. */
+    /**
+     * If the term increases by more than this during the catch-up timeout, the cause is taken to be competing
+     * candidates rather than a stuck member.
+     */
     private static final int LIVELOCK_TERMS = 20;
 
     /** Time after which no message from a killed server is still in flight. */
@@ -428,8 +431,8 @@ final class FaultScheduleRunner {
 
     /**
      * Switches to LAN latencies and returns whether the group then converges. On very slow links, a member that rejects
-     * a vote campaigns before it learns the winner, so the two members with the longest logs can depose each other for
-     * minutes. Real servers do the same (see sim/conformance/membership).
+     * a vote request starts its own election before it learns the winner, so the two members with the longest logs can
+     * force each other to step down for minutes. Real servers do the same (see sim/conformance/membership).
      */
     private boolean convergesOnLan() {
         if (network == FaultSchedule.NetworkProfile.LAN) {
@@ -441,8 +444,8 @@ final class FaultScheduleRunner {
     }
 
     /**
-     * Reports that no leader was elected (L1). This is also reached if a resumed former leader briefly appeared to lead
-     * and then stepped down.
+     * Reports a violation of "leader exists" (L1). This also covers the case in which a former leader is resumed,
+     * briefly appears to be the leader, and then steps down.
      */
     private void reportNoLeader() {
         report(Invariant.L1, "a leader within " + LEADER_TIMEOUT / SECOND + " s", "none" + describeBlockedMembers());
@@ -457,8 +460,8 @@ final class FaultScheduleRunner {
     }
 
     /**
-     * Lists the members whose own removal is in flight. On nats-server 2.14.5 they never campaign, even if only their
-     * log can win.
+     * Lists the members whose own removal is not yet committed. On nats-server 2.14.5 they never start an election,
+     * even if no other member's log is recent enough to win one.
      */
     private String describeBlockedMembers() {
         StringBuilder text = new StringBuilder();

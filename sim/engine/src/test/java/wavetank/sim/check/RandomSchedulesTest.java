@@ -27,8 +27,9 @@ import wavetank.sim.check.FaultSchedule.Step;
  * restarts, pauses, partitions, delays, message loss, membership changes, proposals, leadership transfers and
  * snapshots.
  *
- * <p>The {@code textbookSchedules} profile must satisfy every invariant even if a minority loses data. nats-server 2.14.5 must
- * do so without data loss or membership changes. Other violations are counted by invariant.
+ * <p>The {@code textbook} profile (standard Raft) must satisfy every invariant even if a minority loses data.
+ * nats-server 2.14.5 must satisfy them as long as no data is lost and the membership does not change. For other
+ * schedules, the tests collect statistics on which invariants are violated.
  */
 class RandomSchedulesTest {
     /** The invariants that membership changes may violate, directly or indirectly. */
@@ -69,9 +70,11 @@ class RandomSchedulesTest {
 
     /**
      * nats-server 2.14.5 has known defects in membership changes (see {@code SpeculativeMembershipProtocol} and
-     * sim/conformance/membership). Two concurrent changes (S9) occur in 5 of 1,000 schedules. In 1 of 1,000, the only
-     * member whose log can win an election does not campaign during its own removal (L1). S4 or S6 fail in 2 of 10,000,
-     * and S1, S2 or L2 less often. In every case the checker must have detected the underlying defect.
+     * sim/conformance/membership). "One change at a time" (S9) is violated in 5 of 1,000 schedules. In 1 of 1,000, the
+     * only member that could win an election does not start one because it is being removed, which violates "leader
+     * exists" (L1). Leader completeness (S4) or quorum commit (S6) is violated in 2 of 10,000, and election safety
+     * (S1), log matching (S2) or "members catch up" (L2) less often. The checker must attribute every violation to a
+     * known defect.
      */
     @Property(tries = 60, shrinking = ShrinkingMode.BOUNDED)
     void serverShowsOnlyKnownDefectsWithoutDataLoss(@ForAll("schedulesWithoutDataLoss") FaultSchedule schedule) {
@@ -123,7 +126,10 @@ class RandomSchedulesTest {
                 .isEmpty();
     }
 
-    /** Guards against reordering: an older heartbeat that was delivered after an entry would truncate that entry. */
+    /**
+     * Messages must not be reordered: if an older heartbeat were delivered after an entry, the follower would remove
+     * that entry from its log.
+     */
     @Example
     void messagesReceivedDuringPauseAreNotDelayedByLaterLinkCut() {
         List<Step> steps = List.of(

@@ -7,8 +7,8 @@ import wavetank.core.raft.RaftProfile;
 import wavetank.sim.check.FaultSchedule.Kind;
 
 /**
- * A search for a seed whose fault schedule violates a given invariant. It is public because it is invoked by reflection
- * in the mutant's class loader.
+ * A search for a seed whose fault schedule violates a given invariant. It is public because mutation tests invoke it by
+ * reflection, through the class loader that contains the mutated classes.
  */
 public final class SeedSearch {
     private SeedSearch() {}

@@ -25,8 +25,8 @@ import wavetank.sim.net.Impairment;
 import wavetank.sim.net.Latency;
 
 /**
- * Tests that a link keeps TCP ordering wherever its messages are held. Faults start and end in the same microseconds in
- * which messages arrive.
+ * Tests that a link delivers messages in order, as TCP does, whichever fault delays them. Faults are timed to start and
+ * end at exactly the times at which messages arrive.
  */
 class LinkOrderTest {
     private static final long TICK = 10 * MILLISECOND;

@@ -20,11 +20,14 @@ import wavetank.core.raft.storage.WriteKind;
 import wavetank.sim.net.Latency;
 
 /**
- * A seeded run of several groups with long idle periods and occasional random actions. Its observable results must be
- * the same whether or not heartbeats are skipped.
+ * A seeded run of several Raft groups with long idle periods and occasional random actions. Its observable results must
+ * be the same whether or not the simulator quiesces idle groups, that is, skips their heartbeats.
  */
 final class MostlyIdleRun {
-    /** Timers and latencies of a run. With {@link #TINY}, events frequently fall into the same µs. */
+    /**
+     * The Raft timeouts and the latencies of a run. With {@link #TINY}, several events frequently occur in the same
+     * microsecond.
+     */
     enum Scale {
         NORMAL(Latency.lognormal(250, 1_000)),
         SLOW(Latency.uniform(100 * MILLISECOND, 450 * MILLISECOND)),
@@ -68,7 +71,7 @@ final class MostlyIdleRun {
     /** Events by group, excluding heartbeats and their responses. */
     private final SortedMap<String, List<String>> events = new TreeMap<>();
 
-    /** The full observable state at each capture. */
+    /** The full observable state as text, with one element per call of {@link #captureState}. */
     private final List<String> states = new ArrayList<>();
 
     private final boolean capturesEveryStep;
@@ -161,7 +164,7 @@ final class MostlyIdleRun {
         return states;
     }
 
-    /** Unquiesces all groups and returns the running nodes. */
+    /** Resumes simulating the heartbeats of all groups and returns the running nodes. */
     List<RaftNode> unquiesceAndGetNodes() {
         simulation.skipHeartbeats(false);
         List<RaftNode> nodes = new ArrayList<>();
@@ -172,7 +175,7 @@ final class MostlyIdleRun {
         return nodes;
     }
 
-    /** Returns the number of skipped events. */
+    /** Returns the number of events that the simulator skipped because their group was quiesced. */
     long skippedEvents() {
         return skippedEvents;
     }

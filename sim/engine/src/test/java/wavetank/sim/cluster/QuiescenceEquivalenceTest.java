@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import wavetank.core.raft.RaftView;
 
-/** Tests that skipping the heartbeats of quiesced groups has no observable effect. */
+/** Tests that quiescence, the optimization that skips the heartbeats of idle Raft groups, has no observable effect. */
 class QuiescenceEquivalenceTest {
     private static final int STEPS = 12;
 
@@ -89,7 +89,10 @@ class QuiescenceEquivalenceTest {
         assertThat(eventsHandledDuring(simulation, HOUR)).isZero();
     }
 
-    /** No fault may leave a message counted as in flight forever. */
+    /**
+     * A group can quiesce only when none of its messages are in flight, so no fault may leave a message counted as in
+     * flight forever.
+     */
     @ParameterizedTest
     @EnumSource(TransientFault.class)
     void groupsQuiesceAgainAfterAnyFault(TransientFault fault) {
@@ -142,7 +145,10 @@ class QuiescenceEquivalenceTest {
         abstract void injectAndRepair(RaftSimulation simulation);
     }
 
-    /** Returns a simulation whose groups are quiesced and whose stale follower timers have all fired. */
+    /**
+     * Returns a simulation whose groups are quiesced and in which all follower timers set before quiescence have
+     * already fired.
+     */
     private static RaftSimulation quiescedSimulation() {
         RaftSimulation simulation = new RaftSimulation(RaftSimulation.Spec.of(3, 5));
         simulation.addGroup(0b111);

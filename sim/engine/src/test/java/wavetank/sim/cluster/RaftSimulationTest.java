@@ -78,8 +78,8 @@ class RaftSimulationTest {
     }
 
     /**
-     * Restarts seven members, one of which has an extra entry. Returns the highest number of terms needed to elect a
-     * leader, over many seeds.
+     * For each of 100 seeds, restarts all seven members of a group, one of which has an extra log entry, and counts the
+     * terms needed to elect a leader. Returns the highest count.
      */
     private static long maxTermsToElectAfterRestart(Latency linkLatency) {
         long max = 0;

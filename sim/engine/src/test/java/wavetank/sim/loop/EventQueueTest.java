@@ -39,10 +39,10 @@ class EventQueueTest {
     }
 
     /**
-     * Schedules an event after {@code delay} if that is not negative; otherwise polls up to −{@code delay} − 1 µs
-     * ahead.
+     * An operation on the queue. A non-negative {@code delay} schedules an event with that delay. A negative one polls
+     * for an event due within the next (−{@code delay} − 1) µs.
      *
-     * @param age how far the event's scheduling time is backdated
+     * @param age how far the event's scheduling time is backdated, in µs
      */
     private record QueueOperation(long delay, int age, int group) {
         boolean isSchedule() {
@@ -94,8 +94,9 @@ class EventQueueTest {
     }
 
     /**
-     * Covers many of the queue's key windows and every way that one ends: time, serial numbers or slots run out, or an
-     * event is scheduled out of (scheduling time, group) order. Ties are frequent.
+     * Covers many of the time windows for which the queue's slot keys are valid, and every way in which a window can
+     * end: it expires, serial numbers or slots run out, or an event is scheduled out of (scheduling time, group) order.
+     * Ties are frequent.
      */
     @Property(tries = 300)
     void keepsOrderOfFewPendingEventsOverLongRun(
@@ -167,7 +168,10 @@ class EventQueueTest {
         return all;
     }
 
-    /** Generates delays of every magnitude, to reach all wheel levels, and many ties. */
+    /**
+     * Generates operations with delays of every magnitude, so that all timing wheel levels are used, and with many
+     * equal due times.
+     */
     @Provide
     Arbitrary<List<QueueOperation>> operations() {
         Arbitrary<Long> ties = Arbitraries.of(

@@ -81,7 +81,8 @@ public final class NatsCli {
     }
 
     /**
-     * Reports an unknown {@code --context}. Like the real CLI, first prints a notice about the empty selected context.
+     * Reports an unknown {@code --context}. Like natscli v0.4.0, first prints a notice that the selected context, whose
+     * name is empty, was not found.
      */
     private int reportUnknownContext() {
         if (environment.style() == CliStyle.MODERN) {
@@ -133,11 +134,18 @@ public final class NatsCli {
         return ERROR;
     }
 
+    /**
+     * Returns whether the style is that of a natscli version from 2021, which reports usage errors without printing the
+     * usage text.
+     */
     private boolean is2021Cli() {
         return environment.style() == CliStyle.CLASSIC || environment.style() == CliStyle.DOCS;
     }
 
-    /** Returns {@code $COLUMNS}, else the terminal width, else 80 (fisk {@code guessWidth}). */
+    /**
+     * Returns {@code $COLUMNS}, else the terminal width, else 80 (like {@code guessWidth} in fisk, the real CLI's
+     * argument parser).
+     */
     private int helpWidth() {
         try {
             return (int) GoStrconv.atoi(environment.getenv("COLUMNS"));

@@ -35,22 +35,22 @@ import wavetank.sim.natscli.stream.StreamReport;
 /**
  * Renders captured server responses and compares the result byte for byte with the real CLI's output. Nothing is
  * masked, but some output depends on more than the responses: <ul>
- *   <li>natscli 0.0.23 does not know the JSZ field names that a 2.14 server uses for its stream, consumer, message
- *       and byte counts, and prints zeros. See {@link #asDecodedByClassicCli}.
- *   <li>The older versions compute some ages from the client's clock after the last response. See
- *       {@link #CLIENT_DELAYS}.
+ *   <li>natscli 0.0.23 does not recognize the JSZ field names that a 2.14 server uses for its stream, consumer,
+ *       message and byte counts, and prints zeros. See {@link #asDecodedByClassicCli}.
+ *   <li>Older natscli versions compute some elapsed times from the client's clock, which they read after the last
+ *       response. See {@link #CLIENT_DELAYS}.
  *   <li>The round-trip times of {@code server list} are recorded only in its output. See {@link #serverList}.
  *   <li>A leader report lists servers with equal counts in random order. See {@link #RANDOM_ORDER_CAPTURES}.
- *   <li>Four terminal captures lost their trailing blank line. See {@link #TERMINAL_CAPTURES}.
- * </ul>
+ *   <li>Four captures made in a terminal lack the trailing blank line. See {@link #TERMINAL_CAPTURES}. </ul>
  */
 final class CapturedReportsTest {
     private static final int CAPTURE_COUNT = 553;
     private static final int SYNTHETIC_CAPTURE_COUNT = 80;
 
     /**
-     * Candidate delays between the server's timestamp and the client's clock reading. One delay must explain all ages
-     * in an output. The CLI waits 4 or 5 seconds if it does not know how many responses to expect.
+     * Candidate delays between the server's timestamp and the client's clock reading. A single delay must reproduce all
+     * elapsed times in one command's output. The CLI waits 4 or 5 seconds if the number of responses is not known in
+     * advance.
      */
     private static final List<Duration> CLIENT_DELAYS = IntStream.of(0, 3_900, 4_900)
             .flatMap(start -> IntStream.range(start, start + 300))
@@ -93,7 +93,8 @@ final class CapturedReportsTest {
     }
 
     /**
-     * Synthetic responses cover what the captured servers did not: sources, pauses, domains, colors, ties and formats.
+     * Synthetic responses cover cases that the captures of real servers lack: stream sources, paused consumers,
+     * domains, colors, sort ties and value formats.
      */
     @ParameterizedTest(name = "{0}")
     @MethodSource("syntheticCaptures")
@@ -105,7 +106,9 @@ final class CapturedReportsTest {
         return ReportCapture.synthetic();
     }
 
-    /** Returns the delay that reproduces the captured ages; zero if none does or none is needed. */
+    /**
+     * Returns the delay that reproduces the elapsed times in the captured output; zero if none does or none is needed.
+     */
     private static Duration clientDelay(ReportCapture capture) {
         if (usesClientClockForAges(capture)) {
             for (Duration delay : CLIENT_DELAYS) {
@@ -280,8 +283,8 @@ final class CapturedReportsTest {
     }
 
     /**
-     * Renders the server list with round-trip times parsed from the captured output. Rounded times are offset by 1 ns
-     * each, so that ties sort in arrival order.
+     * Renders the server list with round-trip times parsed from the captured output. If these are rounded, each
+     * response gets 1 ns more than the previous one, so that ties sort in arrival order.
      */
     private static String serverList(ReportCapture capture, Duration clientDelay) {
         List<PingReply> replies = new ArrayList<>();

@@ -25,7 +25,10 @@ public record PromptCapture(CommandCapture capture, List<String> screens, List<S
     private static final Pattern SCREEN_HEADER =
             Pattern.compile("(?m)^===== (?:screen before answer \\d+; keys sent: '(.*)'|final screen)\n");
 
-    /** Matches a screen at which a key was sent after the last prompt. The terminal echoed it as a blank line. */
+    /**
+     * Matches a screen at which the capture sent a key although the last prompt had already been completed. The
+     * terminal echoed that key as a blank line.
+     */
     private static final Pattern AFTER_LAST_PROMPT = Pattern.compile("HH:MM:SS Requesting leader step down of .*\\z");
 
     private static final Pattern ECHO = Pattern.compile("(?<=HH:MM:SS Requesting leader step down of .{1,99}\n)\n");
@@ -89,7 +92,10 @@ public record PromptCapture(CommandCapture capture, List<String> screens, List<S
         return AFTER_LAST_PROMPT.matcher(mask(screen)).find();
     }
 
-    /** Joins and masks screens for comparison. Drops the final screen of a capture with known differences. */
+    /**
+     * Joins and masks screens for comparison. Drops the final screen if the capture is listed in
+     * {@link KnownCaptureDifferences}.
+     */
     String normalize(List<String> rawScreens) {
         boolean includeLast = !KnownCaptureDifferences.reasonsByCapture().containsKey(capture.name());
         return rawScreens.subList(0, rawScreens.size() - (includeLast ? 0 : 1)).stream()

@@ -28,8 +28,8 @@ import wavetank.sim.natscli.client.CliConnection;
 import wavetank.sim.wire.HeaderBlock;
 
 /**
- * A connection that returns captured responses and records every request that differs from the capture. Each request
- * advances the clock to the time of the captured one.
+ * A connection that replays the responses captured from a run of the real CLI and, in strict mode, records every
+ * request that differs from the capture. Each request advances the clock to the time at which the real CLI sent it.
  */
 final class ReplayConnection implements CliConnection {
     private record Subscription(String subject, Consumer<Message> listener) {}
@@ -113,7 +113,8 @@ final class ReplayConnection implements CliConnection {
     }
 
     /**
-     * Extracts a number from the captured output; empty if the output has none, in which case its value is irrelevant.
+     * Extracts a number from the captured output. Returns empty if the output does not show that number, in which case
+     * the caller can use any value.
      */
     private OptionalLong findInOutput(String regex) {
         Matcher matcher = Pattern.compile(regex).matcher(capturedOutput);
@@ -229,8 +230,9 @@ final class ReplayConnection implements CliConnection {
     }
 
     /**
-     * Delivers a message to the matching subscriptions. A consumer delivery carries its stored subject and an inbox
-     * name differs between runs, so both go to the only subscription even if the subject does not match.
+     * Delivers a message to the matching subscriptions. Two kinds of message may match none: a consumer delivery
+     * carries the subject under which it was stored, and inbox names differ between runs. If there is exactly one
+     * subscription, it receives these messages anyway.
      */
     private void deliver(String subject, Message message) {
         List<Subscription> matching = subscriptions.stream()
@@ -386,7 +388,10 @@ final class ReplayConnection implements CliConnection {
         return new Message(headers, Payload.of(text), "", "", rttMicros);
     }
 
-    /** Returns whether a response is a pull expiry, which reaches the CLI just after its own timeout. */
+    /**
+     * Returns whether a response reports an expired pull request (status 408). Such a response reaches the CLI just
+     * after the CLI's own timeout.
+     */
     private static boolean isExpired(JsonNode response) {
         return response.path("_headers").asString("").startsWith("NATS/1.0 408");
     }

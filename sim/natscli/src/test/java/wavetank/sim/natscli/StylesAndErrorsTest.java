@@ -20,7 +20,10 @@ import wavetank.sim.natscli.format.CliStyle;
 import wavetank.sim.natscli.prompt.Prompter;
 import wavetank.sim.natscli.prompt.ScriptedPrompter;
 
-/** Runs commands against captured responses with styles, flags and scripted answers that no capture covers. */
+/**
+ * Runs commands against captured server responses, using output styles, flags and scripted prompt inputs that no
+ * capture of the real CLI covers.
+ */
 class StylesAndErrorsTest {
     private final StringBuilder out = new StringBuilder();
     private CliStyle style = CliStyle.MODERN;

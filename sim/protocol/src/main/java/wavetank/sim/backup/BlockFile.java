@@ -52,8 +52,8 @@ final class BlockFile {
     private static final int HAS_HEADERS_FLAG = 1 << 31;
 
     /**
-     * Offsets within a record. Of the record header, the checksum covers only the bytes between them: sequence and
-     * timestamp.
+     * Offsets within a record. The checksum covers only the header bytes between these two offsets, which hold the
+     * sequence and the timestamp.
      */
     private static final int SEQUENCE_OFFSET = 4;
 

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 record BlockIndex(
         long lastSeq, long lastTimeNanos, SortedMap<Integer, Block> blocks, int lastBlockNumber, long lastChecksum) {
     /**
-     * The live sequences of a block: {@code firstSeq} to {@code lastSeq} inclusive, except those in {@code deleted},
-     * whose bit 0 stands for sequence {@code base}.
+     * The sequences of the messages that still exist in a block: {@code firstSeq} to {@code lastSeq} inclusive, except
+     * those in {@code deleted}, whose bit 0 stands for sequence {@code base}.
      */
     record Block(long firstSeq, long lastSeq, long base, BitSet deleted) {
         boolean contains(long seq) {
@@ -65,8 +65,8 @@ record BlockIndex(
 
     private record Reader(ByteBuffer in, int version) {
         BlockIndex readIndex() {
-            readUvarint(); // messages
-            readUvarint(); // bytes
+            readUvarint(); // message count
+            readUvarint(); // size in bytes
             readUvarint(); // first sequence
             readVarint(); // time of the first message
             long lastSeq = readUvarint();
@@ -92,7 +92,7 @@ record BlockIndex(
         }
 
         private Block readBlock() {
-            readUvarint(); // bytes
+            readUvarint(); // size in bytes
             long firstSeq = readUvarint();
             readVarint(); // time of the first message
             long lastSeq = readUvarint();

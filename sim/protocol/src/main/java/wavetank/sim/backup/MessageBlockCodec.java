@@ -89,7 +89,7 @@ final class MessageBlockCodec {
     // ---- reading
 
     /**
-     * Recovers the live messages from blocks keyed by number.
+     * Recovers the messages that have not been deleted, from block files keyed by block number.
      *
      * @param index the store's index, or null if it is missing or stale
      */

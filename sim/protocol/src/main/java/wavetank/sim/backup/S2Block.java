@@ -19,7 +19,7 @@ final class S2Block {
     /** The first repeat length code that is followed by 1 to 3 length bytes. */
     private static final int LONG_REPEAT = 5;
 
-    /** The bias of a repeat length stored in 1, 2 or 3 bytes. */
+    /** The value that is added to a repeat length stored in 1, 2 or 3 bytes. */
     private static final int[] REPEAT_BASE = {MIN_COPY_LENGTH, 1 << 8, 1 << 16};
 
     private final byte[] in;

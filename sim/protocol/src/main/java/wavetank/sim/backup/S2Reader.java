@@ -25,8 +25,8 @@ final class S2Reader {
     private String error = "";
 
     /**
-     * Consumes the next chunk and returns an error message, or an empty string. An error that is found only when the
-     * chunk has been read completely is reported by the next call or by {@link #finish}.
+     * Consumes the next chunk and returns an error message, or an empty string. If the error is detected at the very
+     * end of the chunk, it is reported by the next call or by {@link #finish} instead.
      */
     String feed(byte[] bytes) {
         if (!error.isEmpty()) {

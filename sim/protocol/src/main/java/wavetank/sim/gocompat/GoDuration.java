@@ -5,8 +5,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Duration strings in Go's format (see {@link wavetank.core.kernel.DurationStrings}) and in the server's uptime format
- * ({@code 1d2h3m4s}).
+ * Formats NATS server uptimes ({@code 1d2h3m4s}), and parses both uptimes and Go duration strings (see
+ * {@link wavetank.core.kernel.DurationStrings}).
  */
 public final class GoDuration {
     private static final long NANOS_PER_MICRO = 1_000;
@@ -40,7 +40,7 @@ public final class GoDuration {
     }
 
     /**
-     * Parses either format and returns nanoseconds.
+     * Parses a Go duration string or an uptime and returns nanoseconds.
      *
      * @throws JsonException if the string is in neither format
      */

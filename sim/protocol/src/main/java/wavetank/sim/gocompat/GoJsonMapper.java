@@ -21,10 +21,10 @@ import tools.jackson.databind.util.TokenBuffer;
 /**
  * Jackson data binding for records, configured to behave like Go's {@code encoding/json}. Thread-safe.
  *
- * <p>Record components are written in declaration order under their snake-case names, without a {@code Nanos} suffix.
- * Null components are omitted. When reading, unknown fields are ignored, and a field that is missing or has the wrong
- * JSON type becomes Go's zero value, or null if its component is {@code @Nullable}. A {@link GoModule} declares the
- * exceptions, so the records themselves need no Jackson annotations.
+ * <p>Record components are written in declaration order under their snake-case names, with any {@code Nanos} suffix
+ * removed. Null components are omitted. When reading, unknown fields are ignored, and a field that is missing or has
+ * the wrong JSON type becomes Go's zero value, or null if its component is {@code @Nullable}. Deviations from these
+ * rules are registered in a {@link GoModule}, so the records themselves need no Jackson annotations.
  */
 public final class GoJsonMapper {
     private final JsonMapper mapper;
@@ -43,7 +43,7 @@ public final class GoJsonMapper {
                 .build();
     }
 
-    /** Writes the components of a record as fields of the object that {@code out} has open. */
+    /** Writes the components of a record as fields of the JSON object that {@code out} is currently writing. */
     public void writeFields(GoJsonWriter out, Object record) {
         mapper.writeValue(out.generator(), new Inline(record));
     }

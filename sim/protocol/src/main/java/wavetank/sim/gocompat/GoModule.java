@@ -35,7 +35,7 @@ public final class GoModule extends SimpleModule {
 
     public GoModule() {
         addWriter(double.class, (generator, value) -> generator.writeRawValue(GoJsonWriter.formatFloat(value)));
-        // Go's int has 64 bits, so a value beyond the range of Java's is valid and is clamped.
+        // // Go's int has 64 bits, so a value outside the range of a Java int is valid input. It is clamped.
         addReader(
                 int.class, parser -> Ints.saturatedCast(parser.getNumberValue().longValue()), 0);
         addReader(long.class, parser -> parser.getNumberValue().longValue(), 0L);
@@ -60,7 +60,7 @@ public final class GoModule extends SimpleModule {
     }
 
     /**
-     * Replaces the output of one field of a bound record. Reading is not affected.
+     * Overrides how one field of a record is serialized. Deserialization is not affected.
      *
      * @param name the JSON name of the field
      * @param writer receives the whole record and writes any number of fields

@@ -5,7 +5,10 @@ package wavetank.sim.gocompat;
  * scanner. The input may hold several concatenated values.
  */
 public final class GoScanner {
-    /** Maximum nesting depth. Go allows 10,000, but the Jackson parser that runs after this scanner does not. */
+    /**
+     * Maximum nesting depth. Go allows 10,000 levels, but the Jackson parser that runs after this scanner has a lower
+     * limit.
+     */
     static final int MAX_DEPTH = 400;
 
     private final byte[] bytes;

@@ -19,7 +19,7 @@ public final class GoText {
         return quoted.append('"').toString();
     }
 
-    /** Returns whether the string is printable ASCII without quotes or backslashes, as most are. */
+    /** Returns whether the string is printable ASCII without quotes or backslashes, which is the common case. */
     private static boolean needsNoEscaping(String text) {
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);

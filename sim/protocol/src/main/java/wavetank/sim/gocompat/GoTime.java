@@ -19,7 +19,7 @@ public final class GoTime {
     private static final List<String> LAYOUT_PARTS =
             List.of("2006", "-", "01", "-", "02", "T", "15", ":", "04", ":", "05", ZONE);
 
-    /** The shape of a timestamp up to the seconds; {@code 0} stands for any digit. */
+    /** The format of a timestamp up to and including the seconds; {@code 0} stands for any digit. */
     private static final String SECONDS_TEMPLATE = "0000-00-00T00:00:00";
 
     private static final int FRACTION_START = SECONDS_TEMPLATE.length() + 1;
@@ -52,8 +52,8 @@ public final class GoTime {
     }
 
     /**
-     * Returns whether the string has the UTC shape that servers write. Such timestamps are frequent in responses, so
-     * they are parsed on a fast path.
+     * Returns whether the string has the UTC format that NATS servers write, with a trailing {@code Z}. Such timestamps
+     * are frequent in responses, so they are parsed on a fast path.
      */
     private static boolean hasUtcShape(String text) {
         int end = text.length() - 1;

@@ -70,8 +70,8 @@ public sealed interface GoType {
             implements GoType {}
 
     /**
-     * An enumeration whose {@code UnmarshalJSON} first decodes a string, so that other JSON types yield Go's usual type
-     * error.
+     * An enum type whose {@code UnmarshalJSON} first decodes the value as a string, so that any other JSON type
+     * produces Go's standard type mismatch error.
      */
     record StringEnum(Set<String> values, String unknownValueError) implements GoType {
         @Override

@@ -21,8 +21,8 @@ import tools.jackson.core.util.JsonRecyclerPools;
 import wavetank.core.api.common.ApiTime;
 
 /**
- * A parsed JSON object with Go's lenient access semantics. A field that is missing, {@code null} or of an unexpected
- * type reads as Go's zero value, so responses from other server versions still map to records.
+ * A parsed JSON object with lenient accessors. A field that is missing, {@code null} or of an unexpected type is
+ * returned as Go's zero value, so responses from other nats-server versions can still be mapped to records.
  *
  * <p>A field value is a {@link String}, a {@link JsonNumber}, a {@link Boolean}, a {@link List}, a {@code JsonObject}
  * or {@link JsonNull}.

@@ -18,7 +18,8 @@ import tools.jackson.databind.type.MapType;
 
 /**
  * A deserializer that treats a value of the wrong JSON type as {@code null}, where Jackson would coerce it or fail.
- * Responses of other server versions therefore still map to records, as with the accessors of {@link JsonObject}.
+ * Responses from other nats-server versions can therefore still be mapped to records. The accessors of
+ * {@link JsonObject} are lenient in the same way.
  */
 final class LenientDeserializer extends DelegatingDeserializer {
     private final Class<?> type;

@@ -188,8 +188,8 @@ public final class AdvisoryJson {
     }
 
     /**
-     * Writes an API audit. A request from the system account carries no {@code Nats-Request-Info} header, so its client
-     * object is empty.
+     * Writes an API audit advisory. A request from the system account carries no {@code Nats-Request-Info} header, so
+     * its client object is empty.
      */
     private static void writeAudit(GoJsonWriter out, Advisory.ApiAudit audit) {
         ClientInfo client = audit.request().client();
@@ -223,7 +223,7 @@ public final class AdvisoryJson {
     }
 
     /**
-     * Writes the client as its own server reports it.
+     * Writes the client as reported by the server that it is connected to.
      *
      * @param stop time of the disconnect, or null in a connect event
      */

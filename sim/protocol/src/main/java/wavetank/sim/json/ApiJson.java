@@ -40,8 +40,8 @@ public final class ApiJson {
                 "compression",
                 (out, config) ->
                         out.string("compression", config.compression().isEmpty() ? "none" : config.compression()));
-        // The server writes a nil Go slice, that is null, if there are no streams. The other list responses have an
-        // empty array.
+        // // If there are no streams, nats-server writes null (a nil Go slice). The other list responses use an empty
+        // array.
         module.overrideField(ApiResponse.StreamNames.class, "streams", (out, names) -> {
             if (names.page().total() == 0) {
                 out.nullValue("streams");
@@ -52,7 +52,10 @@ public final class ApiJson {
         return new GoJsonMapper(module);
     }
 
-    /** Writes the components of a record, in the server's order, as fields of the object that {@code out} has open. */
+    /**
+     * Writes the components of a record, in nats-server's field order, as fields of the JSON object that {@code out} is
+     * currently writing.
+     */
     public static void writeFields(GoJsonWriter out, Object record) {
         MAPPER.writeFields(out, record);
     }

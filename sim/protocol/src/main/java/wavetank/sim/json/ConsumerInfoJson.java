@@ -26,8 +26,8 @@ final class ConsumerInfoJson {
     }
 
     /**
-     * Writes the fields after name, creation time and configuration, which the server and the {@code nats} CLI order
-     * identically.
+     * Writes the fields that follow the name, creation time and configuration. The server and the {@code nats} CLI
+     * write these remaining fields in the same order.
      */
     static void writeStateFields(GoJsonWriter out, ConsumerInfo info) {
         ApiJson.write(out, "delivered", info.delivered());

@@ -28,7 +28,10 @@ import wavetank.core.api.stream.StreamState;
 import wavetank.sim.gocompat.KeepEmpty;
 import wavetank.sim.gocompat.OmitEmpty;
 
-/** Mix-ins for streams, consumers and the JetStream API. {@link ApiJson} explains the notation. */
+/**
+ * Jackson mix-ins for streams, consumers and the JetStream API. Each mix-in lists only the record components that
+ * deviate from the default JSON mapping; see {@link ApiJson}.
+ */
 @SuppressWarnings("UnusedVariable") // Jackson reads the annotations of the mix-in components reflectively
 final class JetStreamBinding {
     static final Map<Class<?>, Class<?>> MIX_INS = Map.ofEntries(

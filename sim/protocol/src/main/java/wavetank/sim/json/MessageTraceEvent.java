@@ -30,15 +30,18 @@ public record MessageTraceEvent(ServerInfo server, Headers headers, int size, in
     public record Ingress(Instant time, Peer from, String account, String subject) implements Step {}
 
     /**
-     * A delivery to another server ({@code hop}) or to a client ({@code subscription}). {@code error} is non-empty if
-     * it failed.
+     * A delivery to another server or to a client.
+     *
+     * @param hop the hop ID, for a delivery to a server
+     * @param subscription the subscription's subject, for a delivery to a client
+     * @param error the reason for a failed delivery, or an empty string
      */
     public record Egress(Instant time, Peer to, String hop, String subscription, String queue, String error)
             implements Step {}
 
     /**
-     * A match with a stream, which stored the message, or would have stored it in a trace-only run. {@code hasInterest}
-     * is false if no consumer has interest.
+     * The message matched a stream, which stored it, or would have stored it if the message were not trace-only.
+     * {@code hasInterest} is false if no consumer has interest in the message.
      */
     public record Stored(Instant time, String stream, String subject, boolean hasInterest, String error)
             implements Step {}

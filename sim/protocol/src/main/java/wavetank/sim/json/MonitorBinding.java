@@ -34,8 +34,9 @@ import wavetank.sim.gocompat.GoDuration;
 import wavetank.sim.gocompat.OmitEmpty;
 
 /**
- * Mix-ins for the monitoring endpoints that {@code ServerBinding} does not cover, named after the Go structs in
- * nats-server's {@code monitor.go}. {@link ApiJson} explains the notation.
+ * Jackson mix-ins for the monitoring endpoints that {@code ServerBinding} does not cover, named after the Go structs in
+ * nats-server's {@code monitor.go}. Each mix-in lists only the record components that deviate from the default JSON
+ * mapping; see {@link ApiJson}.
  */
 @SuppressWarnings("UnusedVariable") // Jackson reads the annotations of the mix-in components reflectively
 final class MonitorBinding {

@@ -19,7 +19,8 @@ import wavetank.sim.gocompat.GoJsonWriter;
 import wavetank.sim.gocompat.JsonObject;
 
 /**
- * JSON mapping of the data of any monitoring endpoint. The reader infers the endpoint from the fields that are present.
+ * JSON mapping of the response data of the monitoring endpoints. {@link #read} infers the endpoint from the fields that
+ * are present.
  */
 public final class MonitorDataJson {
     /** ROUTEZ as it is serialized, including the route count. */

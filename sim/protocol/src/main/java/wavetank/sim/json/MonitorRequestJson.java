@@ -10,15 +10,16 @@ import wavetank.sim.gocompat.GoType;
 import wavetank.sim.gocompat.JsonObject;
 
 /**
- * JSON mapping of monitoring requests. Options and server filter share one flat object, in an order that depends on the
- * endpoint.
+ * JSON mapping of monitoring requests. The endpoint's options and the filter that selects the responding servers share
+ * one flat JSON object; which comes first depends on the endpoint.
  */
 final class MonitorRequestJson {
     private MonitorRequestJson() {}
 
     /**
-     * Parses a monitoring request. {@code service} is the last subject token; an unknown one is treated as an endpoint
-     * that takes no body.
+     * Parses a monitoring request. An unknown endpoint is treated as one that takes no body.
+     *
+     * @param service the endpoint name, which is the last token of the request subject
      */
     static ApiRequest read(String service, byte[] body) {
         return switch (service) {

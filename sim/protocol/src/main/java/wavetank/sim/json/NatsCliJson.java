@@ -125,7 +125,7 @@ public final class NatsCliJson {
         ApiJson.write(out, "placement", config.placement());
         out.objectUnlessNull("mirror", config.mirror(), NatsCliJson::writeSource);
         out.objectsUnlessEmpty("sources", config.sources(), NatsCliJson::writeSource);
-        // The CLI's zero value for compression is "none", which it omits.
+        // The CLI omits the default compression, "none".
         out.stringUnlessEmpty("compression", config.compression().equals("none") ? "" : config.compression());
         ApiJson.write(out, "subject_transform", config.subjectTransform());
         ApiJson.write(out, "republish", config.republish());

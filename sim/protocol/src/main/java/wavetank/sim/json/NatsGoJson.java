@@ -6,8 +6,8 @@ import wavetank.core.api.stream.StreamConfig;
 import wavetank.sim.gocompat.GoJsonWriter;
 
 /**
- * Stream and consumer configurations as nats.go serializes them. Some {@code nats} CLI commands create assets through
- * nats.go, whose fields and field order differ from the CLI's own.
+ * Stream and consumer configurations as nats.go serializes them. Some {@code nats} CLI commands create streams and
+ * consumers through nats.go, whose fields and field order differ from the CLI's own.
  */
 final class NatsGoJson {
     private NatsGoJson() {}

@@ -105,7 +105,10 @@ public final class RequestReader {
         };
     }
 
-    /** Parses the body of an endpoint that takes none. */
+    /**
+     * Returns {@link Empty} if the body is empty and {@link Unexpected} otherwise. Used for endpoints that take no
+     * body.
+     */
     static ApiRequest expectNoBody(byte[] body) {
         return isEmpty(body) ? new Empty() : new Unexpected();
     }
@@ -175,8 +178,8 @@ public final class RequestReader {
     }
 
     /**
-     * Parses a pull request: empty, a batch size, or an object. Anything else requests one message (NATS
-     * {@code nextReqFromMsg}).
+     * Parses the body of a pull request, which is a batch size or a JSON object. Any other body, including an empty
+     * one, requests one message (NATS {@code nextReqFromMsg}).
      */
     private static ApiRequest readPullRequest(byte[] body) {
         String text = new String(body, StandardCharsets.UTF_8).strip();
@@ -203,7 +206,10 @@ public final class RequestReader {
                         in.integer("priority")));
     }
 
-    /** Parses a system request. The last subject token names the endpoint; {@code $SYS.REQ.SERVER.PING} is STATSZ. */
+    /**
+     * Parses a {@code $SYS.REQ} request. The last subject token names the endpoint; {@code $SYS.REQ.SERVER.PING} is an
+     * alias for STATSZ.
+     */
     private static ApiRequest readSystemRequest(String subject, byte[] body) {
         String service = subject.substring(subject.lastIndexOf('.') + 1);
         return switch (service) {

@@ -20,7 +20,10 @@ import wavetank.sim.gocompat.GoType.SliceType;
 import wavetank.sim.gocompat.GoType.StringEnum;
 import wavetank.sim.gocompat.GoType.Struct;
 
-/** The Go struct types of nats-server 2.14 request bodies, with the type and field names that appear in its errors. */
+/**
+ * Descriptions of the Go structs into which nats-server 2.14 decodes request bodies, with the type and field names that
+ * appear in its error messages.
+ */
 final class RequestTypes {
     private static final Struct PLACEMENT =
             struct("Placement", field("cluster", STRING), field("tags", STRINGS), field("preferred", STRING));

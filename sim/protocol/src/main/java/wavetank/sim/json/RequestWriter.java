@@ -8,7 +8,8 @@ import wavetank.core.api.stream.StreamConfig;
 import wavetank.sim.gocompat.GoJsonWriter;
 
 /**
- * Client-side serializer for request bodies, with the field order and omitted fields of the {@code nats} CLI v0.4.0.
+ * Client-side serializer for request bodies. Unless a method states otherwise, it orders and omits fields as the
+ * {@code nats} CLI v0.4.0 does.
  */
 public final class RequestWriter {
     private RequestWriter() {}

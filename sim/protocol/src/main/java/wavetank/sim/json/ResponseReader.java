@@ -47,7 +47,8 @@ public final class ResponseReader {
     }
 
     /**
-     * Returns only the error of a response, or null if it has none. Most successful responses are not parsed at all.
+     * Returns the error in a response, or null if it has none. A body that does not contain the text {@code "error"} is
+     * not parsed.
      */
     public static @Nullable ApiError readError(Payload body) {
         if (!body.text().contains("\"error\"")) {
@@ -66,7 +67,8 @@ public final class ResponseReader {
     }
 
     /**
-     * Parses IDZ, or the data of any other monitoring endpoint without the server envelope, as served over HTTP.
+     * Parses monitoring data that has no server envelope: an IDZ response, or the HTTP response of any monitoring
+     * endpoint.
      *
      * @throws JsonException if the body is not a JSON object
      */

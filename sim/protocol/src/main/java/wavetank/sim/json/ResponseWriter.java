@@ -161,7 +161,10 @@ public final class ResponseWriter {
         out.numberUnlessZero("pause_remaining", pause.remainingNanos());
     }
 
-    /** Writes an error response. As in captured responses, paging fields and lists are written next to the error. */
+    /**
+     * Writes an error response. Like nats-server, it also writes the paging fields and the zero values of the fields
+     * that this response type never omits.
+     */
     private static void writeFailed(GoJsonWriter out, ApiResponse.Failed failed) {
         writeType(out, failed.type());
         ApiJson.write(out, "error", failed.error());

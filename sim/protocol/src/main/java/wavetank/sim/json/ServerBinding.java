@@ -39,7 +39,10 @@ import wavetank.sim.gocompat.JsonObject;
 import wavetank.sim.gocompat.KeepEmpty;
 import wavetank.sim.gocompat.OmitEmpty;
 
-/** Mix-ins for the server envelope, STATSZ, JSZ and the nested objects of VARZ. {@link ApiJson} explains the notation. */
+/**
+ * Jackson mix-ins for the {@code server} envelope of system responses, STATSZ, JSZ and the nested objects of VARZ.
+ * {@link ApiJson} explains the notation.
+ */
 @SuppressWarnings("UnusedVariable") // Jackson reads the annotations of the mix-in components reflectively
 final class ServerBinding {
     static final Map<Class<?>, Class<?>> MIX_INS = Map.ofEntries(
@@ -202,7 +205,10 @@ final class ServerBinding {
         out.numberUnlessZero("gomaxprocs", stats.cores());
     }
 
-    /** Reads STATSZ, whose record holds the fields of the nested {@code jetstream} object directly. */
+    /**
+     * Reads STATSZ. The fields of its nested {@code jetstream} object become top-level components of
+     * {@link ServerStats}.
+     */
     static ServerStats readStatsz(JsonObject in) {
         Map<String, Object> fields = new HashMap<>(in.objectOrEmpty("jetstream").fields());
         fields.putAll(in.fields());

@@ -11,7 +11,7 @@ import wavetank.sim.gocompat.JsonObject;
 
 /**
  * JSON mapping of the client protocol ({@code INFO}, {@code CONNECT}) and of the responses to wavetank's own control
- * requests, with which a client injects faults into a served cluster.
+ * requests. A client uses control requests to inject faults into a simulated cluster to which it is connected over TCP.
  */
 public final class WireJson {
     /** NATS {@code JSApiLevel}. */

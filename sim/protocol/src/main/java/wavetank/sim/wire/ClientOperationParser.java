@@ -7,8 +7,9 @@ import wavetank.sim.json.ConnectOptions;
 import wavetank.sim.json.WireJson;
 
 /**
- * Incremental parser for the client protocol (NATS {@code parser.go parse}). It accepts input in chunks of any size,
- * buffers at most one control line and one message, and ignores everything after a {@link ClientOperation.Malformed}.
+ * Incremental parser for the client protocol (NATS {@code parser.go parse}). It accepts input in chunks of any size and
+ * buffers at most one control line and one message. Once it has emitted a {@link ClientOperation.Malformed}, it ignores
+ * all further input.
  */
 public final class ClientOperationParser {
     /** NATS {@code MAX_CONTROL_LINE_SIZE}. */

@@ -17,7 +17,10 @@ public final class HeaderBlock {
 
     private HeaderBlock() {}
 
-    /** Parses a header block. Malformed lines and a status sent by a client are ignored; values are trimmed. */
+    /**
+     * Parses a header block that a client sent, and trims the values. Malformed lines are ignored, and so is any status
+     * on the first line.
+     */
     public static Headers parse(byte[] block) {
         if (block.length == 0) {
             return Headers.NONE;

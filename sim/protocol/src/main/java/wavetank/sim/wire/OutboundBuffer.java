@@ -6,7 +6,10 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** Buffer of serialized server operations that are waiting to be sent to one client. */
+/**
+ * Buffer of serialized protocol operations, such as {@code MSG} and {@code PING}, that a server has yet to send to one
+ * client.
+ */
 public final class OutboundBuffer {
     private static final VarHandle LONG_VIEW =
             MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);

@@ -25,9 +25,9 @@ import wavetank.core.kernel.WallClock;
 import wavetank.core.stream.store.StoredMessage;
 
 /**
- * Tests against {@code shop.tar.s2}, a backup written by nats-server 2.14.5. The stream was limited to 12 messages and
- * 4 per subject; 20 were published, then 15 and 20 were deleted. One consumer received four messages, acknowledged the
- * last, and had the first redelivered.
+ * Tests against {@code shop.tar.s2}, a backup written by nats-server 2.14.5. The stream was limited to 12 messages in
+ * total and 4 per subject. Twenty messages were published, and sequences 15 and 20 were then deleted. One consumer
+ * received four messages, acknowledged the last, and received the first again.
  */
 final class BackupArchiveTest {
     private static final WallClock CLOCK = new WallClock(Instant.parse("2026-12-24T19:12:00Z"));

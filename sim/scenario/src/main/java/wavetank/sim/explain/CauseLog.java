@@ -25,7 +25,11 @@ final class CauseLog implements ClusterObserver {
     /** Maximum length of a causal chain. Earlier causes are dropped. */
     private static final int MAX_CHAIN_LENGTH = 40;
 
-    /** An event and a link to its cause. {@code server} is the server index, or −1 for a client event. */
+    /**
+     * An event and a link to its cause. {@code step} is the sequence number of the event loop step in which it
+     * occurred, {@code server} is the server index or −1 for a client event, and {@code depth} is the number of earlier
+     * events in its chain.
+     */
     static final class Cause {
         final long step;
         final long time;
@@ -120,7 +124,10 @@ final class CauseLog implements ClusterObserver {
                 record(now, m.to, group + ": receives from #" + m.from + " " + m.toMessage(), predecessor));
     }
 
-    /** Attributes a step without an incoming message to an external event at the same instant, or else to a timer. */
+    /**
+     * Records a step in which the member received no Raft message. Its cause is a client message or server state change
+     * at the same instant if there is one, and otherwise a timer.
+     */
     @Override
     public void afterStep(long now, String group, RaftView view) {
         Cause newest = recentEvents(group, view.self()).peekLast();

@@ -14,6 +14,7 @@ import wavetank.sim.cluster.host.ServerState;
 
 /**
  * A read-only observer that records the latest election of each group, starting from the loss of the previous leader.
+ * Times are in cluster time: virtual µs since the cluster was created.
  */
 public final class ElectionRecorder implements ClusterObserver {
     private static final int NO_SERVER = RaftView.NO_PEER;

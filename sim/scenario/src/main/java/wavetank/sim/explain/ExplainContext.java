@@ -25,7 +25,7 @@ public interface ExplainContext {
     /** Returns the streams of all accounts. */
     List<StreamAssignment> streams();
 
-    /** Converts cluster time to µs since t0, the end of setup. */
+    /** Converts cluster time to µs since the start of the scenario's timeline, which is when setup ends. */
     long toRunTime(long clusterTime);
 
     /** Returns the meta group and the groups of all assigned streams and consumers. */

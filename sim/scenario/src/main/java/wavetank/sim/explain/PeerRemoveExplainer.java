@@ -24,12 +24,12 @@ import wavetank.sim.natscli.format.Humanize;
 import wavetank.sim.scenario.GroupRef;
 import wavetank.sim.scenario.text.DurationFormat;
 
-/** Predicts the effects of a peer-remove by performing it in a fork of the simulation. */
+/** Predicts the effects of a peer-remove by performing it in a fork, which is an independent copy of the simulation. */
 final class PeerRemoveExplainer {
     /** Maximum number of items listed without {@code --all}. */
     private static final int MAX_LISTED = 4;
 
-    /** Time allowed for reassigning the assets. Catch-up of the new replicas may take longer. */
+    /** Time allowed for reassigning the streams and consumers. Catch-up of the new replicas may take longer. */
     private static final long REASSIGNMENT_TIMEOUT = 30 * Micros.SECOND;
 
     private static final long CATCH_UP_TIMEOUT = 10 * Micros.MINUTE;
@@ -192,7 +192,10 @@ final class PeerRemoveExplainer {
         return groups;
     }
 
-    /** Runs until the assets are reassigned, then until the new replicas are current. */
+    /**
+     * Runs the fork until the streams are reassigned, records which groups have lost or could lose their quorum at that
+     * point, and then runs until the new replicas are current.
+     */
     private void settle(
             ExplainContext.Fork fork, SortedSet<String> groupsWithQuorumBefore, BooleanSupplier isReassigned) {
         boolean reassigned = await(fork, isReassigned, REASSIGNMENT_TIMEOUT);

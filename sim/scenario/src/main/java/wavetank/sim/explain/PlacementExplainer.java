@@ -149,7 +149,10 @@ final class PlacementExplainer {
         }
     }
 
-    /** Creates the stream in a fork of the simulation, so that the prediction is exact even for random tie-breaks. */
+    /**
+     * Creates the stream in an independent copy of the simulation, so that the prediction is exact even if placement
+     * breaks a tie at random.
+     */
     private Explanation explainHypothetical(PlacementSpec spec) {
         requireMetaLeader();
         ExplainContext.Fork fork = context.fork();
@@ -309,7 +312,10 @@ final class PlacementExplainer {
         return rejections;
     }
 
-    /** Returns the eligible servers, best first: ranked by HA assets, then free space, then stream count. */
+    /**
+     * Returns the eligible servers, best first. They are ranked by their number of replicated streams and consumers
+     * (NATS "HA assets"), then by free space, then by stream count.
+     */
     private List<Integer> rankCandidates(
             PlacementSpec spec, List<ServerView> views, SortedMap<Integer, String> rejections) {
         List<ServerView> eligible =

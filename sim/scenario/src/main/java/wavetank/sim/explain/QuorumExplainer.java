@@ -16,8 +16,10 @@ import wavetank.sim.scenario.GroupRef;
  */
 final class QuorumExplainer {
     /**
-     * The quorum status of a group. {@code connected} is the largest set that a greedy search finds of responsive peers
-     * that can all reach each other.
+     * The quorum status of a group.
+     *
+     * @param connected a set of responsive (running and not paused) peers that can all reach each other; the
+     *     largest such set that a greedy search finds
      */
     record QuorumStatus(GroupRef group, List<SimServer> peers, int quorum, List<SimServer> connected) {
         boolean isLost() {

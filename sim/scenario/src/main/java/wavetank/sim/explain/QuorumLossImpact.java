@@ -10,7 +10,8 @@ import wavetank.sim.scenario.GroupRef;
 import wavetank.sim.scenario.text.DurationFormat;
 
 /**
- * Describes what clients observe while a group has no quorum. Its remaining replicas still respond to info requests.
+ * Describes what clients observe while a Raft group has no quorum. The group's remaining replicas still respond to info
+ * requests.
  */
 final class QuorumLossImpact {
     private final ExplainContext context;
@@ -39,7 +40,7 @@ final class QuorumLossImpact {
     /**
      * Describes the response to an info request.
      *
-     * @param leaderlessResponse how a replica without a leader responds
+     * @param leaderlessResponse a phrase that describes the response of a replica that has no leader
      * @param offlineErrorCode the error code returned when no replica is running
      */
     private String describeResponse(String endpoint, String leaderlessResponse, String offlineErrorCode) {

@@ -9,7 +9,7 @@ import wavetank.core.kernel.Micros;
 final class TextLayout {
     private TextLayout() {}
 
-    /** Formats µs since the end of setup as {@code 00:01:10.250}. */
+    /** Formats a time, given in µs since the start of the scenario's timeline, in the form {@code 00:01:10.250}. */
     static String formatClock(long micros) {
         long millis = Math.abs(micros) / Micros.MILLISECOND;
         String sign = micros < 0 ? "-" : "";

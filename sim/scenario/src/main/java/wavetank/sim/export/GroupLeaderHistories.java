@@ -14,8 +14,8 @@ import wavetank.sim.run.ScenarioRun;
 import wavetank.sim.scenario.GroupRef;
 
 /**
- * The leader history of each Raft group in a finished run, keyed by display name. Times are in µs since t0, the end of
- * the scenario's setup. Groups that no longer exist are omitted.
+ * The leader history of each Raft group in a finished run, keyed by display name. Times are in µs since the start of
+ * the scenario's timeline. Groups that no longer exist are omitted.
  */
 final class GroupLeaderHistories {
     /** Maximum number of groups shown. Those with the most leader changes are kept. */
@@ -31,7 +31,7 @@ final class GroupLeaderHistories {
     /**
      * Collects the histories.
      *
-     * @param end the end of the run in µs since t0
+     * @param end the end of the run in µs since the start of the timeline
      */
     GroupLeaderHistories(HtmlReportExporter recorder, ScenarioRun run, long end) {
         this.recorder = recorder;

@@ -23,8 +23,9 @@ import wavetank.sim.run.output.ViolationReport;
 /**
  * Records a run and exports it as an HTML report with a timeline chart. {@link PerfettoExporter} reuses the recording.
  *
- * <p>Cluster events arrive in cluster time: virtual µs since the cluster was started. Run output arrives in run time:
- * µs since t0, the end of the scenario's setup. {@link ScenarioRun#toRunTime} converts the former to the latter.
+ * <p>Cluster events are timestamped in cluster time: virtual µs since the cluster was started. Run output is
+ * timestamped in run time: virtual µs since the start of the scenario's timeline, which follows setup.
+ * {@link ScenarioRun#toRunTime} converts cluster time to run time.
  */
 public final class HtmlReportExporter extends NoOpOutput implements RunExporter, ClusterObserver {
     /** An injected fault. {@code to} is empty if the fault was never healed. */
@@ -43,7 +44,12 @@ public final class HtmlReportExporter extends NoOpOutput implements RunExporter,
         }
     }
 
-    /** An entry of the event list. The time is in µs since t0; {@code details} is the output of a command, or empty. */
+    /**
+     * An entry of the event list.
+     *
+     * @param at the time in µs since the start of the timeline
+     * @param details the output of a command, or an empty string
+     */
     record LoggedEvent(long at, String kind, String text, String details) {}
 
     /** The leader of a group. {@code name} is empty while the group has no leader. */
@@ -142,7 +148,7 @@ public final class HtmlReportExporter extends NoOpOutput implements RunExporter,
         pubAckTimes.computeIfAbsent(ack.stream(), s -> new LongArrayList()).add(now);
     }
 
-    // ---- run output, in time since t0
+    // // ---- run output, in run time
 
     @Override
     public void onEntry(long time, String line) {

@@ -31,8 +31,8 @@ import wavetank.sim.scenario.GroupRef;
 
 /**
  * Exports a run as OpenMetrics text, as if Prometheus had scraped every server once per virtual second. Timestamps use
- * the simulated wall clock. Labels identify an entity and never its current state, so a leader change does not end a
- * series.
+ * the simulated wall clock. Labels identify a server, stream, consumer or group but never describe its current state,
+ * so a series continues across leader changes.
  */
 public final class OpenMetricsExporter extends NoOpOutput implements RunExporter, ClusterObserver {
     /** A metric with one label set. {@code labels} is already formatted. */
@@ -46,7 +46,7 @@ public final class OpenMetricsExporter extends NoOpOutput implements RunExporter
         }
     }
 
-    /** Limit on samples over all series, which amounts to about 40 MB of text. */
+    /** Limit on the total number of samples in all series. This many samples produce about 40 MB of text. */
     private static final int MAX_SAMPLES = 400_000;
 
     private final Consumer<String> sink;
@@ -176,8 +176,8 @@ public final class OpenMetricsExporter extends NoOpOutput implements RunExporter
     }
 
     /**
-     * Samples the replicated consumer state. The leader's local state is not used, because reading it refreshes it,
-     * which would change the run.
+     * Samples the replicated consumer state. The leader's local state is not used, because reading that state also
+     * updates it, which would alter the simulation.
      */
     private void sample(ConsumerNode consumer, StreamStore store, String labels) {
         ConsumerState state = consumer.state();

@@ -24,9 +24,9 @@ import wavetank.sim.scenario.GroupRef;
 /**
  * Exports a run as a trace for https://ui.perfetto.dev.
  *
- * <p>Each server is a process, with one track for its state and one for its role in each group. Votes are flow arrows;
- * term, commit index and lag are counters; scenario and cluster events are instants. Times are in virtual µs since the
- * end of the scenario's setup.
+ * <p>Each server is shown as a process, with one track for its state and one for its role in each Raft group. Vote
+ * messages are shown as flow arrows; term, commit index and lag as counters; and scenario and cluster events as instant
+ * events. Times are in virtual µs since the start of the scenario's timeline.
  */
 public final class PerfettoExporter extends NoOpOutput implements RunExporter, ClusterObserver {
     /** A server's role and term in a group. */
@@ -83,7 +83,7 @@ public final class PerfettoExporter extends NoOpOutput implements RunExporter, C
         scenarioRun.onEachEvent(() -> sample(scenarioRun));
     }
 
-    // ---- cluster events, in cluster time
+    // // ---- cluster events, timestamped in µs since the cluster started
 
     @Override
     public void afterStep(long now, String group, RaftView view) {

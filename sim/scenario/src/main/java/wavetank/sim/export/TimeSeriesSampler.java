@@ -6,8 +6,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A set of time series with bounded size, sampled at the first event of each period. When there are too many samples,
- * the period doubles and the existing samples are thinned to match.
+ * A set of time series with bounded size, sampled at the first simulation event of each period. When there are too many
+ * samples, the period doubles and the existing series are downsampled to the new period.
  */
 final class TimeSeriesSampler<K extends Comparable<K>> {
     /** The samples of one series, in time order. */

@@ -26,7 +26,7 @@ final class TimelineChart {
     private static final int MAX_COLUMNS = 190;
     private static final int MIN_COLUMNS = 20;
 
-    /** With more faults than this, their labels would overlap. */
+    /** Fault labels are omitted if there are more faults than this, because they would overlap. */
     private static final int MAX_FAULT_LABELS = 30;
 
     /** Server colors, ordered so that adjacent ones are easy to distinguish. */
@@ -42,7 +42,7 @@ final class TimelineChart {
     /**
      * Creates an empty chart.
      *
-     * @param end the end of the time axis in µs since t0, the end of the scenario's setup
+     * @param end the end of the time axis, in µs since the start of the scenario's timeline
      * @param servers the server names; a server's position determines its color
      */
     TimelineChart(long end, List<String> servers) {
@@ -140,7 +140,11 @@ final class TimelineChart {
         return COLORS.get(Math.max(0, servers.indexOf(server)) % COLORS.size());
     }
 
-    /** Adds a column chart of events per second. {@code times} are in µs since t0, ascending. */
+    /**
+     * Adds a column chart of events per second.
+     *
+     * @param times the event times in ascending order, in µs since the start of the timeline
+     */
     void addRateChart(String name, LongList times) {
         long microsPerColumn =
                 Math.max(axis.end() / MAX_COLUMNS, Math.min(Micros.SECOND, 1 + axis.end() / MIN_COLUMNS));

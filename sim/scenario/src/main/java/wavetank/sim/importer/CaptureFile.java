@@ -10,7 +10,8 @@ import wavetank.sim.json.capture.CapturedResponse;
 import wavetank.sim.json.capture.CapturedResponseReader;
 
 /**
- * An input file of an import.
+ * An input file for the importer, with monitoring data captured from a real cluster: a {@code nats audit gather}
+ * archive or JSON responses.
  *
  * @param name the file name used in error messages
  */

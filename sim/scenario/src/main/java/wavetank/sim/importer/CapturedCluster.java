@@ -9,7 +9,7 @@ import wavetank.core.api.stream.StreamConfig;
 import wavetank.sim.scenario.topology.ServerConfig;
 
 /**
- * The state of a real cluster at its latest capture.
+ * The state of a real cluster, reconstructed from the most recent monitoring data captured from it.
  *
  * @param time the capture time, or {@link wavetank.core.api.common.ApiTime#ZERO} if no server reported one
  * @param accounts the accounts, by descending number of streams
@@ -29,7 +29,9 @@ record CapturedCluster(
         REPORTED,
         /** Copied from the other servers of its cluster. */
         PEERS,
-        /** Copied from the other servers of a cluster that it was only guessed to belong to. */
+        /**
+         * Copied from the other servers of its presumed cluster; the capture does not show which cluster it belongs to.
+         */
         GUESSED_PEERS,
         /** The simulator's defaults, because no server of its cluster was captured. */
         DEFAULTS

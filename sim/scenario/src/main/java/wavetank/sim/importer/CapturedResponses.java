@@ -18,9 +18,14 @@ import wavetank.core.api.monitor.ServerVariables;
 import wavetank.core.api.monitor.StreamDetail;
 import wavetank.sim.json.capture.CapturedResponse;
 
-/** The responses collected from all input files. */
+/**
+ * The monitoring responses (JSZ, VARZ, ROUTEZ, GATEWAYZ and stream info) collected from all input files of an import.
+ */
 final class CapturedResponses {
-    /** The source of a response according to the archive manifest. Unknown parts are empty. */
+    /**
+     * The source of a response according to the manifest of a {@code nats audit gather} archive. Unknown components are
+     * empty strings.
+     */
     record Origin(String account, String server, String cluster) {}
 
     /** A server and its JSZ response. */

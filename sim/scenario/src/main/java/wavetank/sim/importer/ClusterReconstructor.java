@@ -34,7 +34,10 @@ import wavetank.sim.scenario.topology.Topology;
 
 /** Reconstructs a cluster from what each server reported about itself and its peers. */
 final class ClusterReconstructor {
-    /** A peer counts as down after this long without contact. The leader normally has contact every second. */
+    /**
+     * A peer that is not current is considered down after this long without contact with the meta leader. Heartbeats
+     * normally provide contact every second.
+     */
     private static final long DOWN_AFTER_NANOS = 5_000_000_000L;
 
     private static final long NANOS_PER_MICRO = 1_000;
@@ -252,8 +255,9 @@ final class ClusterReconstructor {
     }
 
     /**
-     * Returns −1 (unlimited) if the reservation is below the usage. That covers the maximum uint64, which reads as −1,
-     * and tiered limits, which JSZ does not report.
+     * Returns the reserved bytes as the limit, or −1 (unlimited) if they are below the usage. The latter happens for an
+     * unlimited account, whose value is the maximum uint64 and is parsed as −1, and for an account with tiered limits,
+     * which JSZ does not report.
      */
     private static long limitFromReservation(long reserved, long used) {
         return reserved < used ? -1 : reserved;

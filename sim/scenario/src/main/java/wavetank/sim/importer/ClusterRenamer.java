@@ -116,8 +116,8 @@ final class ClusterRenamer {
     }
 
     private StreamSource rename(String account, StreamSource source) {
-        // An external source is not a stream of this account, so its name gets the account-independent mapping of
-        // consumer names.
+        // // An external source does not belong to this account. Its name is mapped like a consumer name, because that
+        // mapping does not depend on the account.
         boolean isExternal = source.external() != null;
         return new StreamSource(
                 isExternal ? names.consumer(source.name()) : names.stream(account, source.name()),

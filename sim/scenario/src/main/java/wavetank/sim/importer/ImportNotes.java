@@ -11,8 +11,8 @@ import java.util.TreeMap;
 import wavetank.sim.scenario.file.CommentSource;
 
 /**
- * The assumptions and omissions of an import. Each is reported once with a few examples, and also as an inline comment
- * on each affected item.
+ * The assumptions and omissions made while importing a real cluster, written as comments in the generated scenario.
+ * Each note appears once, with a few of the affected items as examples. Individual items can also have inline comments.
  */
 final class ImportNotes implements CommentSource {
     private record Note(String section, String text) {}
@@ -27,7 +27,7 @@ final class ImportNotes implements CommentSource {
         notes.computeIfAbsent(new Note(section, text), note -> new LinkedHashSet<>());
     }
 
-    /** Adds a note, with {@code name} as one more affected item. */
+    /** Adds a note if it is new, and adds {@code name} to the items that it affects. */
     void add(String section, String text, String name) {
         notes.computeIfAbsent(new Note(section, text), note -> new LinkedHashSet<>())
                 .add(name);

@@ -14,7 +14,7 @@ import wavetank.sim.importer.CapturedCluster.LinkLatency;
  */
 final class LatencyEstimator {
     private record Pair(String from, String to, boolean betweenClusters) implements Comparable<Pair> {
-        /** Returns the same pair for both directions. */
+        /** Creates a pair with its endpoints in sorted order, so that both directions of a link yield equal pairs. */
         static Pair of(String first, String second, boolean betweenClusters) {
             return first.compareTo(second) < 0
                     ? new Pair(first, second, betweenClusters)

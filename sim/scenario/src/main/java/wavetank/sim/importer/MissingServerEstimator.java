@@ -18,8 +18,8 @@ import wavetank.sim.scenario.topology.Topology;
 /** Estimates the configuration of a server that is known only by name, from the other servers of its cluster. */
 final class MissingServerEstimator {
     /**
-     * Cap on the stream bytes from which a storage limit is derived: a quarter of the largest size that a scenario can
-     * express.
+     * Upper bound on the total stream size used to derive a storage limit. The limit is up to four times that size and
+     * must not exceed the largest size that a scenario accepts.
      */
     private static final long MAX_BYTES = 1L << 58;
 
@@ -86,7 +86,10 @@ final class MissingServerEstimator {
                 .orElse("C1");
     }
 
-    /** Returns the tags common to all peers, plus a failure zone that no other replica of the server's streams uses. */
+    /**
+     * Returns the tags common to all peers. If {@code unique_tag} is configured, adds a tag with that prefix (a failure
+     * zone) that no other replica of the server's streams uses.
+     */
     private List<String> estimateTags(String name, List<Server> peers) {
         List<String> tags = new ArrayList<>(peers.get(0).tags());
         peers.forEach(peer -> tags.retainAll(peer.tags()));

@@ -9,8 +9,8 @@ import wavetank.sim.scenario.StreamSpec;
 import wavetank.sim.scenario.text.SizeFormat;
 
 /**
- * Chooses the messages that each stream starts with. The real byte count is preserved where possible; a stream with
- * very many messages gets fewer, larger ones.
+ * Chooses the number and size of the messages preloaded into each stream of an imported scenario. The captured byte
+ * count is preserved where possible; a stream with a very high message count gets fewer, larger messages.
  */
 final class PreloadPlanner {
     /** Maximum number of preloaded messages over all streams. Storing this many takes a few seconds. */
@@ -36,7 +36,12 @@ final class PreloadPlanner {
         this.notes = notes;
     }
 
-    /** Returns the max-min fair limit per stream. {@code counts} must be in ascending order. */
+    /**
+     * Returns the per-stream message limit that divides {@link #MAX_TOTAL_MESSAGES} among the streams by max-min
+     * fairness.
+     *
+     * @param counts the message count of each stream, in ascending order
+     */
     private static long fairShare(List<Long> counts) {
         long remaining = MAX_TOTAL_MESSAGES;
         for (int i = 0; i < counts.size(); i++) {

@@ -45,8 +45,8 @@ final class SanitizingNameMapper implements NameMapper {
     }
 
     /**
-     * Sanitizes a consumer name without deduplicating it: consumer names are scoped to their stream, where the real
-     * cluster keeps them unique.
+     * Sanitizes a consumer name without making it unique. Consumer names only have to be unique within their stream,
+     * which the real cluster already ensures.
      */
     @Override
     public String consumer(String name) {

@@ -11,7 +11,7 @@ import wavetank.sim.scenario.ScenarioException;
 import wavetank.sim.scenario.file.ScenarioReader;
 import wavetank.sim.scenario.file.ScenarioWriter;
 
-/** Converts captures of a real cluster into a scenario file. */
+/** Converts monitoring data captured from a real cluster into a scenario file. */
 public final class ScenarioImporter {
     /**
      * The result of an import.

@@ -6,9 +6,9 @@ import wavetank.sim.importer.CapturedCluster.Server;
 import wavetank.sim.scenario.StreamSpec;
 
 /**
- * Lowers storage limits so that each server has as much free space as in reality, although the simulated streams hold
- * less data. The meta leader places replicas by free space (NATS {@code selectPeerGroup}: the limit minus the larger of
- * reserved and stored bytes).
+ * Lowers storage limits so that each simulated server has as much free space as the real one, although the simulated
+ * streams hold less data. This matters because the meta leader places replicas by free space: the limit minus the
+ * larger of reserved and stored bytes (NATS {@code selectPeerGroup}).
  */
 final class StorageLimitScaler {
     /** A limit is left unchanged if it would be lowered by less than this. */

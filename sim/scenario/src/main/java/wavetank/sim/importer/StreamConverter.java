@@ -19,7 +19,9 @@ import wavetank.sim.scenario.ConsumerSpec;
 import wavetank.sim.scenario.SourceLocation;
 import wavetank.sim.scenario.StreamSpec;
 
-/** Converts captured streams and consumers into scenario specs, noting each unsupported setting. */
+/**
+ * Converts captured streams and consumers into scenario specs, and adds an import note for each unsupported setting.
+ */
 final class StreamConverter {
     private static final String SECTION = "streams";
     private static final String OMITTED_NOTE = "omitted settings that scenarios do not support";

@@ -26,8 +26,9 @@ import wavetank.sim.importer.CapturedResponses.ServerReport;
 import wavetank.sim.scenario.topology.AccountSpec;
 
 /**
- * Reconstructs each stream from the reports of all its replicas. The leader's report is preferred, but an R1 consumer
- * appears only in the report of its own server.
+ * Reconstructs each stream from the reports of all its replicas. The stream's configuration and state come from the
+ * leader's report if there is one. Consumers are collected from all reports, because an R1 consumer appears only in the
+ * report of its own server.
  */
 final class StreamReconstructor {
     private record Key(String account, String name) implements Comparable<Key> {
@@ -53,10 +54,16 @@ final class StreamReconstructor {
     /** Minimum time between two responses of a server for deriving a publish rate. */
     private static final Duration MIN_RATE_INTERVAL = Duration.ofSeconds(1);
 
-    /** Minimum stream lifetime for using its mean rate. A shorter one usually reflects a test, not steady traffic. */
+    /**
+     * Minimum stream lifetime for estimating the publish rate as the mean over that lifetime. A younger stream usually
+     * holds test messages, not steady traffic.
+     */
     private static final Duration MIN_LIFETIME = Duration.ofMinutes(10);
 
-    /** A stream counts as inactive once it has been idle for its lifetime divided by this number. */
+    /**
+     * A stream is considered inactive once the time since its last message reaches its lifetime divided by this number.
+     * The lifetime runs from its creation to its last message.
+     */
     private static final int LIFETIME_TO_MAX_IDLE_RATIO = 10;
 
     private final SortedMap<Key, List<Replica>> latestReplicas = new TreeMap<>();
@@ -169,7 +176,7 @@ final class StreamReconstructor {
         return config.sourcing() || config.direct() || config.ackPolicy() == AckPolicy.FLOW_CONTROL;
     }
 
-    /** Returns whether the server leads the consumer. An unclustered consumer is its own leader. */
+    /** Returns whether the server is the consumer's leader. Always true for an unclustered consumer. */
     private static boolean isConsumerLeader(String server, ConsumerInfo consumer) {
         ClusterInfo group = consumer.cluster();
         return group == null || group.leader().equals(server);

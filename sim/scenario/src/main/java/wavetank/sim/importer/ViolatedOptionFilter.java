@@ -58,6 +58,10 @@ final class ViolatedOptionFilter {
                 config.metaCompactSize());
     }
 
+    /**
+     * Returns whether the stream violates {@code unique_tag}: two replicas are in the same zone, or a replica's server
+     * has no zone. A server's zone is its first tag with the {@code unique_tag} prefix.
+     */
     private boolean hasReplicasInSameZone(CapturedCluster.Stream stream) {
         List<String> zones = new ArrayList<>();
         captured.servers().stream()

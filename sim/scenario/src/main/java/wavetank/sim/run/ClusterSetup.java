@@ -37,17 +37,20 @@ import wavetank.sim.scenario.SourceLocation;
 import wavetank.sim.scenario.StreamSpec;
 
 /**
- * Sets up the cluster of a scenario, up to the time t0 at which the timeline starts. It starts all servers, creates
- * streams and consumers through the API, moves leaders to the requested servers, and waits until all replicas are
- * current (up to date with their leader).
+ * Sets up the cluster of a scenario before its timeline starts. It starts all servers, creates streams and consumers
+ * through the API, moves leaders to the requested servers, and waits until every Raft group is current, that is, it has
+ * a leader and all replicas are up to date.
  */
 final class ClusterSetup {
     /** Time limit for each setup step. */
     private static final long STEP_TIMEOUT = 5 * MINUTE;
 
     private static final long REQUEST_TIMEOUT = 5 * SECOND;
+    /** Time for which the cluster runs idle before the timeline starts. */
     private static final long QUIET_BEFORE_T0 = 12 * SECOND;
+
     private static final int MAX_LEADER_ATTEMPTS = 5;
+    /** Maximum number of unacknowledged publishes while a stream is filled with its initial messages. */
     private static final int PRELOAD_WINDOW = 256;
 
     private final RunContext context;
@@ -56,7 +59,7 @@ final class ClusterSetup {
     /** Location in the scenario file of the stream or consumer being created. */
     private SourceLocation location = SourceLocation.UNKNOWN;
 
-    /** The group that was most recently found not to be current. */
+    /** The Raft group that was lagging at the last check; null if all groups were current. */
     private @Nullable GroupRef laggingGroup;
 
     /** Connections by account and server. Closed after the last stream is created. */

@@ -65,7 +65,7 @@ import wavetank.sim.trace.TraceWriter;
  * One run of a scenario with one seed, from an empty cluster to the result.
  *
  * <p>Use {@link #run} for a complete run, or {@link #startInteractive()} followed by {@link #execute(TimelineEntry)} to
- * drive the run interactively. t0 is the virtual time at which setup ends. Not thread-safe.
+ * drive the run interactively. The timeline starts when setup ends. Not thread-safe.
  */
 public final class ScenarioRun {
     /** Number of recent faults listed in a violation report. */
@@ -73,7 +73,7 @@ public final class ScenarioRun {
 
     private static final long DEFAULT_TAIL_MICROS = 30 * SECOND;
 
-    /** Totals for the result line. {@code time} is in µs since t0. */
+    /** Totals for the run's result. {@code time} is in µs since the start of the timeline. */
     private record RunTotals(long time, long eventCount, long acked, long digest) {}
 
     private final Scenario scenario;
@@ -164,8 +164,8 @@ public final class ScenarioRun {
     }
 
     /**
-     * Creates the observers that every run has. Counting lost messages needs the JetStream checker even when checks are
-     * disabled, because it tracks legitimate removals.
+     * Creates the observers that every run has. The JetStream checker is needed even when checks are disabled: it
+     * tracks which messages were removed legitimately, so that they are not counted as lost.
      */
     private ClusterObserver createBaseObserver(PubAckRecorder pubAcks) {
         if (checksEnabled) {
@@ -200,7 +200,7 @@ public final class ScenarioRun {
         return scenario;
     }
 
-    /** Converts a cluster time in µs to µs since t0. */
+    /** Converts a time on the cluster's clock to the time since the start of the timeline, both in µs. */
     public long toRunTime(long clusterTime) {
         return context.toRunTime(clusterTime);
     }
@@ -218,8 +218,8 @@ public final class ScenarioRun {
     }
 
     /**
-     * Registers a callback that runs after every event from t0 on. It must not modify the cluster. Call before the run
-     * starts.
+     * Registers a callback that runs after every event once the timeline has started. It must not modify the cluster.
+     * Call before the run starts.
      */
     public void onEachEvent(Runnable callback) {
         Runnable previousCallback = afterEachEvent;
@@ -272,7 +272,7 @@ public final class ScenarioRun {
         TimelineExecutor.requireSupported(scenario.file(), scenario.faults());
     }
 
-    /** Starts the cluster and creates its streams and consumers, up to t0. */
+    /** Starts the cluster and creates its streams and consumers. The timeline starts when this method returns. */
     public void setUp() {
         new ClusterSetup(context).run();
         markT0();
@@ -285,10 +285,11 @@ public final class ScenarioRun {
     }
 
     /**
-     * Runs the whole scenario: setup, timeline, {@code show} commands, settling (see {@link ConvergenceCheck}) and
-     * expectations.
+     * Runs the whole scenario: setup, timeline, {@code show} commands, the wait for the cluster to converge (see
+     * {@link ConvergenceCheck}) and expectations.
      *
-     * @param until time in µs since t0 at which to stop; settling, once started, always completes
+     * @param until time at which to stop, in µs since the start of the timeline; it does not interrupt the wait for
+     *     convergence
      * @throws ScenarioException if setup fails or the scenario contains an unsupported action
      */
     public RunResult run(OptionalLong until) {
@@ -355,7 +356,10 @@ public final class ScenarioRun {
                 cluster().digest());
     }
 
-    /** Starts the workloads, the scheduled faults and the nemesis. Call at t0. */
+    /**
+     * Starts the workloads, the scheduled faults and the nemesis (the random fault generator). Call at the start of the
+     * timeline.
+     */
     private void startWorkloadsAndFaults() {
         workloads.scheduleAll();
         new FaultScheduler(context, faults, output).scheduleNext();
@@ -363,7 +367,10 @@ public final class ScenarioRun {
         nemesis.ifPresent(NemesisDriver::scheduleNext);
     }
 
-    /** Returns the faults that the nemesis has injected, as {@code faults} entries that reproduce them. */
+    /**
+     * Returns the random faults that the nemesis has injected, as entries for a scenario's {@code faults} section that
+     * reproduce them.
+     */
     public List<TimelineEntry> injectedFaults() {
         return nemesis.map(NemesisDriver::injectedFaults).orElse(List.of());
     }
@@ -374,7 +381,8 @@ public final class ScenarioRun {
     }
 
     /**
-     * Like {@link #startInteractive()}, but delays t0 until at least {@code earliest} µs after the scenario's epoch.
+     * Like {@link #startInteractive()}, but does not start the timeline until the cluster's clock has reached
+     * {@code earliest} µs.
      */
     public void startInteractive(long earliest) {
         requireSupported(scenario);
@@ -442,7 +450,10 @@ public final class ScenarioRun {
         return entry(new Action.Wait(micros));
     }
 
-    /** Sets the factory that creates the prompter for commands without scripted answers, given the command's stdout. */
+    /**
+     * Sets the factory that creates the prompter for commands without scripted answers. The factory receives the
+     * command's standard output.
+     */
     public void setPrompterFactory(Function<Consumer<String>, Prompter> factory) {
         commands.setPrompterFactory(factory);
     }
@@ -471,7 +482,7 @@ public final class ScenarioRun {
         return new Explainer(explainContext()).explain(words);
     }
 
-    /** Returns the explanation, or empty in a copy of the run, whose output is discarded. */
+    /** Returns the explanation, or empty if this run is a copy, because the output of a copy is discarded. */
     private Optional<Explanation> explainUnlessCopy(List<String> words) {
         return isCopy ? Optional.empty() : Optional.of(explain(words));
     }
@@ -548,12 +559,14 @@ public final class ScenarioRun {
         manualEntries.set(manualEntries.size() - 1, entry);
     }
 
-    /** Returns the time since t0 in µs. */
+    /** Returns the time since the start of the timeline, in µs. */
     public long time() {
         return context.time();
     }
 
-    /** Starts the workloads and executes the timeline up to {@code time} µs after t0. Call after {@link #setUp}. */
+    /**
+     * Starts the workloads and executes the timeline up to {@code time} µs after its start. Call after {@link #setUp}.
+     */
     public void runTo(long time) {
         requireSupported(scenario);
         startWorkloadsAndFaults();
@@ -572,8 +585,8 @@ public final class ScenarioRun {
     }
 
     /**
-     * Executes the timeline up to the scenario's {@code run for} time, without settling or final expectations. Call
-     * after {@link #setUp}.
+     * Executes the timeline up to the scenario's {@code run for} time, without waiting for convergence or checking the
+     * final expectations. Call after {@link #setUp}.
      */
     public void runToEnd() {
         requireSupported(scenario);
@@ -585,8 +598,9 @@ public final class ScenarioRun {
     }
 
     /**
-     * Returns the end of the run in µs since t0, never earlier than now: the value of {@code run for} if set; otherwise
-     * 30 s from now, or now if the scenario has neither a timeline nor workloads. Call after the last timeline entry.
+     * Returns the time at which the run ends, in µs since the start of the timeline and never earlier than now. This is
+     * the scenario's {@code run for} time if set. Otherwise it is 30 s from now, or now if the scenario has neither a
+     * timeline nor workloads. Call after the last timeline entry.
      */
     private long endOfRun() {
         if (scenario.runForMicros().isPresent()) {

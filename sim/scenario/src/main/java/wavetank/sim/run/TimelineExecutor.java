@@ -37,7 +37,7 @@ final class TimelineExecutor {
         Optional<Explanation> explain(List<String> words);
     }
 
-    /** An {@code every} entry and its next due time in µs since t0. */
+    /** An {@code every} entry and its next due time, in µs since the start of the timeline. */
     private static final class RepeatingEntry {
         final TimelineEntry entry;
         final long period;
@@ -111,7 +111,9 @@ final class TimelineExecutor {
         }
     }
 
-    /** Executes entries until {@code until} µs after t0 and returns those that were not reached. */
+    /**
+     * Executes entries until {@code until} µs after the start of the timeline and returns those that were not reached.
+     */
     List<TimelineEntry> execute(List<TimelineEntry> entries, long until) {
         endTime = until;
         for (int i = 0; i < entries.size(); i++) {
@@ -144,8 +146,8 @@ final class TimelineExecutor {
     }
 
     /**
-     * Replays {@code entries} to the point at which the original timeline had completed {@code actionCount} actions, at
-     * {@code time} µs after t0.
+     * Replays {@code entries} until {@code actionCount} actions have completed, then advances to {@code time} µs after
+     * the start of the timeline.
      */
     void replayUpTo(List<TimelineEntry> entries, long actionCount, long time) {
         replayActionLimit = actionCount;
@@ -170,7 +172,7 @@ final class TimelineExecutor {
         return replayActionLimit == Micros.NEVER ? context.time() >= endTime : context.time() > endTime;
     }
 
-    /** Advances to {@code time} µs after t0, executing repeating entries as they fall due. */
+    /** Advances to {@code time} µs after the start of the timeline, executing repeating entries as they become due. */
     void advanceTo(long time) {
         long stop = Math.min(time, endTime);
         for (RepeatingEntry next = nextDue(stop); next != null; next = nextDue(stop)) {

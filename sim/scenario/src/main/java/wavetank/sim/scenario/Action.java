@@ -27,12 +27,15 @@ public sealed interface Action {
     /** Returns the action's target in scenario syntax, or an empty string if it has none. */
     String subject();
 
-    /** Returns the kind followed by the subject, such as {@code kill leader of ORDERS}. */
+    /** Returns the kind followed by the target, such as {@code kill leader of ORDERS}. */
     default String text() {
         return subject().isEmpty() ? kind() : kind() + " " + subject();
     }
 
-    /** An action that targets servers. The entry's {@code as} key can label them. */
+    /**
+     * An action that targets servers. The entry's {@code as} key can assign a label to the selected servers for use in
+     * later entries.
+     */
     sealed interface ServerAction extends Action {
         ServerSelector target();
 
@@ -113,7 +116,7 @@ public sealed interface Action {
         }
     }
 
-    /** Stalls all links of the servers. */
+    /** Delays all traffic on the servers' network links until the fault is reverted (FoundationDB's "clogging"). */
     record Clog(ServerSelector target) implements Fault, ServerAction {
         @Override
         public String kind() {
@@ -128,7 +131,7 @@ public sealed interface Action {
 
     /**
      * Stalls each server's links at a random time within {@code overMicros}, then releases them at a random time within
-     * a second period of the same length.
+     * a second period of the same length (FoundationDB's "swizzle-clogging").
      */
     record Swizzle(ServerSelector target, long overMicros) implements Fault, ServerAction {
         @Override
@@ -180,7 +183,7 @@ public sealed interface Action {
 
     /** The n-th occurrence of a crash point, which lies between two disk operations of one simulation step. */
     record CrashTrigger(CrashPoint point, int occurrence) {
-        /** Formats the suffix of the action's subject, such as {@code after wal append}. */
+        /** Formats the trigger as a suffix for the action's target text, such as {@code after wal append}. */
         private static String text(Optional<CrashTrigger> during) {
             return during.map(c -> " " + c.point.keyword() + (c.occurrence > 1 ? ", occurrence " + c.occurrence : ""))
                     .orElse("");
@@ -404,7 +407,7 @@ public sealed interface Action {
         }
     }
 
-    /** Puts the given number of writes at the wrong offset. */
+    /** Makes the given number of writes go to the wrong file offset (misdirected writes). */
     record Misdirect(ServerSelector target, FileKind file, int writes) implements DiskFault {
         @Override
         public String kind() {
@@ -449,7 +452,10 @@ public sealed interface Action {
         }
     }
 
-    /** Sets the limit on disk faults for the rest of the run; see {@link Budget}. */
+    /**
+     * Sets the disk fault budget, which limits the damage that disk faults may cause, for the rest of the run; see
+     * {@link Budget}.
+     */
     record SetBudget(Budget budget) implements Operation {
         @Override
         public String kind() {

@@ -17,7 +17,7 @@ public sealed interface Condition {
 
     record LeaderIs(GroupRef group, ServerSelector server) implements Condition {}
 
-    /** The leader has changed since t0, or since this condition was last met. */
+    /** The leader has changed since the start of the timeline, or since this condition was last met. */
     record LeaderChanged(GroupRef group) implements Condition {}
 
     /** The group has a leader, which sees every assigned peer as current and not catching up. */
@@ -26,7 +26,10 @@ public sealed interface Condition {
     /** The replica lags by at least this many Raft entries, as shown in reports. */
     record ReplicaLags(ServerSelector server, GroupRef group, long entries) implements Condition {}
 
-    /** The assignment has exactly this many peers, all of which are members of the group. */
+    /**
+     * The group's assignment in the meta state lists exactly this many peers, and all of them are members of the Raft
+     * group.
+     */
     record HasReplicas(GroupRef group, int count) implements Condition {}
 
     /** Each selected server hosts exactly this many stream and consumer replicas. */

@@ -66,7 +66,8 @@ public sealed interface Expectation {
     record NoViolations() implements Expectation {}
 
     /**
-     * The condition holds at the end of the run, after settling. In a timeline entry, it holds right after the action.
+     * The condition holds at the end of the run, after the settle phase, in which the cluster recovers from faults. In
+     * a timeline entry, it holds right after the action.
      */
     record Holds(Condition condition) implements Expectation {}
 
@@ -75,7 +76,10 @@ public sealed interface Expectation {
     /** Every lost message was acknowledged within this window before the fault. */
     record LostOnlyBefore(long withinMicros, String fault) implements Expectation {}
 
-    /** Constrains the number of leader changes between t0 and the settle phase. */
+    /**
+     * Constrains the number of leader changes from the start of the timeline until the settle phase (the recovery
+     * period at the end of a run).
+     */
     record LeaderChanges(GroupRef group, NumericComparison comparison) implements Expectation {}
 
     /** A new leader is elected within this time after the fault that removed the previous one. */
@@ -98,6 +102,6 @@ public sealed interface Expectation {
     /** The entry's command exits with a non-zero status and prints the text, if one is given. */
     record CommandFails(Optional<TextTemplate> text) implements Expectation {}
 
-    /** The nested expectation is met in at least this percentage of the seeds. */
+    /** A minimum pass rate: the nested expectation is met for at least this percentage of the seeds. */
     record InSeeds(Expectation expectation, double percent) implements Expectation {}
 }

@@ -6,7 +6,10 @@ import wavetank.sim.scenario.text.Keyword;
 public final class FaultOptions {
     private FaultOptions() {}
 
-    /** The direction of traffic that is blocked, relative to the first group or the target. */
+    /**
+     * The direction of the blocked traffic, relative to the first server group of a partition or, for other faults, to
+     * the fault's target.
+     */
     public enum Direction implements Keyword {
         BOTH("both"),
         TO("to"),

@@ -6,13 +6,13 @@ import java.util.List;
 import wavetank.sim.scenario.text.Keyword;
 
 /**
- * Settings for random fault injection.
+ * Settings for the nemesis, which injects random faults.
  *
  * @param location location of the fault list in the scenario file
  * @param everyMicros mean interval between faults
  * @param quietMicros initial period without faults
- * @param stableMicros how long one subset of the fault types stays in use in swarm mode
- * @param swarm whether each seed uses its own subset of fault types and its own rates
+ * @param stableMicros how long one subset of the fault types stays in use if {@code swarm} is set
+ * @param swarm whether each seed uses its own subset of fault types and its own rates (swarm testing)
  * @param maxConcurrent maximum number of servers with an active fault
  * @param recoverMicros time after which a fault is reverted
  */
@@ -90,11 +90,11 @@ public record NemesisSpec(
     }
 
     /**
-     * The time from which no more faults are injected: {@code micros} µs after t0 or, with {@code beforeEnd}, that long
-     * before the end of the run.
+     * The time at which fault injection ends: {@code micros} µs after the start of the timeline or, with
+     * {@code beforeEnd}, that long before the end of the run.
      */
     public record Until(boolean beforeEnd, long micros) {
-        /** Returns the time in µs after t0 for a run that ends at {@code end}. */
+        /** Returns this time in µs since the start of the timeline, for a run that ends at {@code end}. */
         public long resolve(long end) {
             return beforeEnd ? end - micros : Math.min(end, micros);
         }

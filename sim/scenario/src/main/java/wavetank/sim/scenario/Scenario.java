@@ -18,21 +18,22 @@ import wavetank.sim.scenario.topology.TimingProfile;
 import wavetank.sim.scenario.topology.Topology;
 
 /**
- * A parsed scenario with all defaults applied. Time t0 is the end of setup, when the timeline starts.
+ * A parsed scenario with all defaults applied. The timeline starts when setup has finished.
  *
  * @param file the file name shown in messages and output
  * @param title a one-line title
  * @param description a description; may be empty
  * @param epoch the wall-clock time at virtual time 0
  * @param zone the time zone of reports
- * @param metaLeader the meta group's leader at t0
- * @param accounts includes at least {@code APP}; the first is the default for streams and workloads
+ * @param metaLeader the meta group's leader at the start of the timeline
+ * @param accounts the accounts, never empty; the first is the default for streams and workloads
  * @param faults faults at absolute times, in order, scheduled independently of the timeline
- * @param runForMicros run length; if empty, the run ends 30 s after the last entry
+ * @param runForMicros run length (the {@code run for} key); if empty, the run ends 30 s after the last entry
  * @param user the user for commands that do not specify one
  * @param config server options that apply unless a server overrides them
- * @param show commands whose output is printed at the end of {@code run for}
- * @param warnings one-line warnings, with locations, about the nats-server configuration files that the scenario uses
+ * @param show commands whose output is printed when the run length has elapsed
+ * @param warnings one-line warnings, with locations, about the nats-server configuration files that the scenario
+ *     uses
  */
 @RecordBuilder
 public record Scenario(

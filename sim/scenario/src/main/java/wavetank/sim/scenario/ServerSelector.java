@@ -58,7 +58,7 @@ public sealed interface ServerSelector {
         }
     }
 
-    /** A random choice among the members. */
+    /** A random choice among the given selectors. */
     record AnyOf(List<ServerSelector> members) implements ServerSelector {
         public AnyOf {
             members = List.copyOf(members);

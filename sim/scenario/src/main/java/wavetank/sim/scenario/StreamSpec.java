@@ -5,13 +5,13 @@ import java.util.Optional;
 import wavetank.core.api.stream.StreamConfig;
 
 /**
- * A stream that is created before t0.
+ * A stream that is created during setup, before the timeline starts.
  *
- * @param location location of the declaration
+ * @param location location of the declaration in the scenario file
  * @param config the configuration sent to the server, which applies its own defaults
- * @param messages messages to store before t0
+ * @param messages messages to store during setup
  * @param placedOn the servers that host the replicas, in order; if empty, the meta leader chooses
- * @param leader the leader at t0
+ * @param leader the leader at the start of the timeline
  */
 public record StreamSpec(
         SourceLocation location,

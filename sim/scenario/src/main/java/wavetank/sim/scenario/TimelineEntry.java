@@ -30,8 +30,8 @@ public record TimelineEntry(
     }
 
     /**
-     * Creates an entry that injects a fault {@code timeMicros} µs after t0 and, if the fault is reversible, reverts it
-     * {@code durationMicros} µs later.
+     * Creates an entry that injects a fault {@code timeMicros} µs after the start of the timeline and, if the fault is
+     * reversible, reverts it {@code durationMicros} µs later.
      */
     public static TimelineEntry fault(long timeMicros, Action action, long durationMicros) {
         boolean reversible = action instanceof Action.Fault fault && fault.isReversible();
@@ -48,8 +48,9 @@ public record TimelineEntry(
     }
 
     /**
-     * Returns this entry with a relative delay converted to an absolute time, given that the wait began
-     * {@code timeMicros} µs after t0. Used to resume a timeline that was stopped during the wait.
+     * Returns this entry with its relative delay converted to an absolute time, given that the wait began
+     * {@code timeMicros} µs after the start of the timeline. This is used to resume a timeline that was stopped during
+     * the wait.
      */
     public TimelineEntry withWaitStartedAt(long timeMicros) {
         return trigger instanceof Trigger.After after

@@ -2,7 +2,10 @@ package wavetank.sim.scenario;
 
 import java.util.OptionalLong;
 
-/** Client load in a scenario. By default it runs from t0 until the end of {@code run for}. */
+/**
+ * Client load in a scenario. By default it runs from the start of the timeline for the duration given by the scenario's
+ * {@code run for} key.
+ */
 public sealed interface WorkloadSpec {
     /** Returns the settings shared by all workload types. */
     Common common();
@@ -15,14 +18,15 @@ public sealed interface WorkloadSpec {
      * The settings shared by all workload types.
      *
      * @param name unique within the scenario; derived from the type if not given
-     * @param fromMicros start time after t0
-     * @param toMicros end time after t0; if empty, the workload ends with the run
+     * @param fromMicros start time in µs since the start of the timeline
+     * @param toMicros end time in µs since the start of the timeline; if empty, the workload ends with the run
      */
     record Common(String name, String account, long fromMicros, OptionalLong toMicros) {}
 
     /**
      * Publishes messages and waits for their acknowledgements.
      *
+     * @param to the subject to publish to
      * @param rate total rate across all publishers
      * @param sizeBytes payload size
      * @param retry maximum number of retries per message
@@ -34,7 +38,7 @@ public sealed interface WorkloadSpec {
     record Consume(Common common, String stream, String consumer, int batch, double ackFraction)
             implements WorkloadSpec {}
 
-    /** Reads messages with direct gets. */
+    /** Reads stored messages, with direct gets if the stream allows them and through the stream leader otherwise. */
     record Get(Common common, String stream, Rate rate) implements WorkloadSpec {}
 
     record Purge(Common common, String stream, long everyMicros, long keep) implements WorkloadSpec {}

@@ -14,11 +14,15 @@ import wavetank.sim.scenario.Scenario;
 import wavetank.sim.scenario.TimelineEntry;
 
 /**
- * The way in which a run fails, without times or servers, so that the failures of different runs can be compared.
+ * The way in which a run fails. The descriptions contain no times or server names, so that the failures of different
+ * runs can be compared.
  *
- * @param descriptions one description per failure, most severe first, such as {@code VIOLATION S4 leader completeness}
- * @param timeMicros time in µs since t0 of the violation that ended the run, or of the end of the run
- * @param injectedFaults the faults that the nemesis had injected, as {@code faults} entries
+ * @param descriptions one description per failure, most severe first, such as
+ *     {@code VIOLATION S4 leader completeness}
+ * @param timeMicros time of the violation that ended the run, or of the end of the run, in µs since the start of
+ *     the timeline
+ * @param injectedFaults the faults that the nemesis (the random fault injector) had injected, as entries for a
+ *     scenario's {@code faults} key
  */
 public record RunFailure(List<String> descriptions, long timeMicros, List<TimelineEntry> injectedFaults) {
     public RunFailure {

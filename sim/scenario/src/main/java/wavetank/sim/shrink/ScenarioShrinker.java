@@ -20,7 +20,10 @@ import wavetank.sim.scenario.yaml.YamlWriter;
 
 /** Reduces a failing scenario to a smaller one that fails in the same way with the same seed. */
 public final class ScenarioShrinker {
-    /** Evaluates trials, possibly in parallel. */
+    /**
+     * Runs trials, possibly in parallel. A trial runs one candidate scenario and returns whether it reproduces the
+     * failure.
+     */
     @FunctionalInterface
     public interface TrialRunner {
         /** Returns the index of the first trial that returns true, or empty if none does. */
@@ -75,7 +78,7 @@ public final class ScenarioShrinker {
         return YamlWriter.write(smallest, List.of(), ImmutableMap.of("seed", YamlWriter.parse(Long.toString(seed))));
     }
 
-    /** Replaces the nemesis with an explicit list of the faults that it injected. */
+    /** Replaces the nemesis (the random fault injector) with an explicit list of the faults that it injected. */
     private YamlNode withExplicitFaults(YamlNode root) {
         List<YamlNode> faults =
                 failure.injectedFaults().stream().map(FaultWriter::toNode).toList();
@@ -83,7 +86,10 @@ public final class ScenarioShrinker {
                 root, List.of("nemesis"), ImmutableMap.of("faults", YamlWriter.blockList(faults, root.context())));
     }
 
-    /** Returns variants that end at the failure or skip settling, which makes all later trials shorter. */
+    /**
+     * Returns variants that end at the time of the failure, skip the final phase in which the cluster settles, or both.
+     * This makes all later trials shorter.
+     */
     private List<YamlNode> shorterRuns(YamlNode root) {
         YamlNode failureTime = YamlWriter.parse(DurationFormat.formatCompact(failure.timeMicros() + 1));
         YamlNode no = YamlWriter.parse("no");

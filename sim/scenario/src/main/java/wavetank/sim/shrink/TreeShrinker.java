@@ -11,8 +11,8 @@ import wavetank.sim.scenario.yaml.YamlTreeEditor;
 import wavetank.sim.scenario.yaml.YamlWriter;
 
 /**
- * Minimizes a YAML tree while it still fails (hierarchical delta debugging). It removes large parts first, then smaller
- * parts of what remains, and replaces numbers with smaller ones.
+ * Minimizes the YAML tree of a scenario while preserving its failure (hierarchical delta debugging). It removes large
+ * parts first, then smaller parts of what remains, and replaces numbers with smaller ones.
  */
 final class TreeShrinker {
     /** Tests candidate trees. */

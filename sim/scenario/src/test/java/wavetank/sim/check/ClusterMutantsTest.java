@@ -9,8 +9,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Tests that each JetStream mutant is detected by the invariant that it violates. All mutants are compiled and loaded
- * once, and a system property selects the active one.
+ * Tests that each mutant (a bug deliberately inserted into the JetStream code) is detected by the invariant that it
+ * violates. All mutants are compiled and loaded once, and a system property selects the active one.
  */
 @Tag("slow")
 class ClusterMutantsTest {
@@ -33,7 +33,10 @@ class ClusterMutantsTest {
             run for: 10s
             """;
 
-    /** n1 is replaced after 4 to 9 s but considers itself the leader for 10 s. */
+    /**
+     * The partition isolates the leader, n1. A new leader is elected after 4 to 9 s, but n1 considers itself the leader
+     * for 10 s.
+     */
     private static final String STALE_LEADER_SCENARIO =
             """
             scenario: Reads from a stale leader

@@ -32,7 +32,7 @@ import wavetank.sim.scenario.file.ScenarioReader;
 class PlacementPredictionTest {
     private static final String NEW_STREAM = "NEW";
 
-    /** A topology with streams and an optional fault, all derived from one seed. */
+    /** A random topology with streams, generated from a seed. Also supplies the test's other random choices. */
     private static final class RandomTopology {
         private final java.util.SplittableRandom random;
         final List<String> servers = new ArrayList<>();
@@ -174,7 +174,10 @@ class PlacementPredictionTest {
         return names;
     }
 
-    /** Checks which streams move, shrink or lose data, and the new size of the meta group. */
+    /**
+     * Checks the prediction of which streams get a replacement peer, lose a replica or lose data, and of the new size
+     * of the meta group.
+     */
     private static void checkRemovalPrediction(RandomTopology topology, ScenarioRun run) {
         if (run.inspector().leader(new GroupRef.Meta()).isEmpty()) {
             return;
@@ -252,7 +255,10 @@ class PlacementPredictionTest {
         return peers.stream().map(p -> run.cluster().servers().get(p).name()).toList();
     }
 
-    /** A consumer that is dropped with its server is listed by name; one that moves is only counted. */
+    /**
+     * The explanation lists the consumers that a peer removal deletes, but only counts those that it moves to another
+     * server.
+     */
     @Example
     void distinguishesDroppedFromMovedConsumers() {
         Scenario scenario = ScenarioReader.read(

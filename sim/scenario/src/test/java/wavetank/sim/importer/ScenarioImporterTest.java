@@ -237,7 +237,10 @@ final class ScenarioImporterTest {
         }
     }
 
-    /** Archives from before 2025 have no server envelopes and no per-artifact directories. */
+    /**
+     * {@code nats audit gather} archives from before 2025 do not wrap responses in an object that identifies the
+     * server, and have no per-artifact directories.
+     */
     @Test
     void readsOlderArchiveLayout() {
         Map<String, String> entries = new LinkedHashMap<>();
@@ -270,7 +273,10 @@ final class ScenarioImporterTest {
                 .anyMatch(note -> note.startsWith("streams with fewer messages and bytes than captured"));
     }
 
-    /** Placement depends on free space, but simulating terabytes of messages would be too slow. */
+    /**
+     * Replica placement depends on free space, so the import must preserve it, even though terabytes of messages would
+     * take too long to simulate.
+     */
     @Test
     void preservesFreeStorage() {
         String mostlyFullServer = JSZ.replace("\"max_storage\": 2048", "\"max_storage\": 4398046511104")
@@ -293,7 +299,10 @@ final class ScenarioImporterTest {
         assertThat(scenario.streams()).extracting(StreamSpec::name).containsExactlyInAnyOrder("A", "A_$G");
     }
 
-    /** Options set after the streams were created could prevent the scenario from creating them. */
+    /**
+     * A real cluster can violate options that were set after its streams were created. Importing those options could
+     * make stream creation fail in the scenario.
+     */
     @Test
     void omitsOptionsThatExistingStreamsViolate() {
         String text = new String(CaptureFixtures.bytes("later.ndjson"), StandardCharsets.UTF_8)

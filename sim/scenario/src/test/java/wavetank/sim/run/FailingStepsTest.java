@@ -13,7 +13,10 @@ import wavetank.sim.scenario.Scenario;
 import wavetank.sim.scenario.ScenarioException;
 import wavetank.sim.scenario.file.ScenarioReader;
 
-/** Tests scenarios whose timeline entries fail, either unintentionally or as expected. */
+/**
+ * Tests how a scenario run reports failures: failing timeline entries (expected or not), unmet expectations and setup
+ * errors.
+ */
 final class FailingStepsTest {
     private static final String SCENARIO_HEADER =
             """
@@ -144,7 +147,10 @@ final class FailingStepsTest {
                 .hasMessage("test.yaml:" + problem);
     }
 
-    /** The stream restarts at sequence 1, which is correct for memory storage and not a violation. */
+    /**
+     * The stream restarts at sequence 1, which is correct for memory storage. The scenario allows the resulting
+     * violations of stream linearizability (H1) and sequence order (D6), and nothing else may fail.
+     */
     @Test
     void losingMemoryStreamWithItsServerIsNotAViolation() {
         CompletedRun outcome = CompletedRun.run(

@@ -34,8 +34,8 @@ final class ClientConnection implements ProtocolClient.Receiver {
     private static final String STALE_CONNECTION = "Stale Connection";
 
     /**
-     * Close reasons that monitoring reports, by protocol error (NATS {@code ClosedState}). All other errors are
-     * reported as a protocol violation.
+     * Maps a protocol error to the close reason that the monitoring endpoints report (NATS {@code ClosedState}). All
+     * other errors are reported as a protocol violation.
      */
     private static final Map<String, String> CLOSE_REASONS = Map.of(
             STALE_CONNECTION,
@@ -136,8 +136,8 @@ final class ClientConnection implements ProtocolClient.Receiver {
     }
 
     /**
-     * Sends a PING unless the client was active, or closes the connection if two PINGs are outstanding (NATS
-     * {@code processPingTimer}).
+     * Sends a PING unless the client has sent something since the timer last fired. If two PINGs are already
+     * outstanding, closes the connection instead (NATS {@code processPingTimer}).
      */
     void onPingTimer() {
         if (closed || !accepted) {
@@ -156,7 +156,7 @@ final class ClientConnection implements ProtocolClient.Receiver {
         }
     }
 
-    /** Handles a close by the client. */
+    /** Called when the client has closed the connection. */
     void onClientClosed() {
         closed = true;
         closeClient(CLIENT_CLOSED);
@@ -322,7 +322,10 @@ final class ClientConnection implements ProtocolClient.Receiver {
         }
     }
 
-    /** Publishes a response from the client's server in the client's account. */
+    /**
+     * Publishes a response to the {@code reply} subject in the client's account, as if the server that the client is
+     * connected to had sent it.
+     */
     void respond(String reply, byte[] body) {
         ProtocolClient authenticatedClient = client;
         if (authenticatedClient != null && !reply.isEmpty()) {

@@ -8,7 +8,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import wavetank.sim.json.WireJson;
 
-/** Sends control commands to a served cluster. */
+/** Sends control commands to a simulated cluster that runs under {@code wavetank serve}. */
 public final class ControlClient {
     /** Thrown if the cluster is not running or does not respond. The message contains the URL. */
     public static final class UnreachableException extends Exception {
@@ -28,8 +28,8 @@ public final class ControlClient {
     /**
      * Sends a command line and waits for the response.
      *
-     * @param url the URL of any server of the cluster, running or not, such as {@code nats://127.0.0.1:4222}
-     * @throws UnreachableException if no served cluster responds at that URL
+     * @param url the URL of any server of the cluster, even a stopped one, such as {@code nats://127.0.0.1:4222}
+     * @throws UnreachableException if no {@code wavetank serve} process responds for that URL
      */
     public static ControlResponse send(String url, String line) throws UnreachableException {
         byte[] response;

@@ -8,7 +8,10 @@ import wavetank.sim.run.ScenarioRun;
 import wavetank.sim.scenario.ScenarioException;
 import wavetank.sim.scenario.text.DurationFormat;
 
-/** Executes control commands for a served cluster: scenario actions, {@code status} and {@code speed}. */
+/**
+ * Executes control commands for a cluster that runs under {@code wavetank serve}: scenario actions, {@code status} and
+ * {@code speed}.
+ */
 final class ControlInterpreter {
     private static final String SOURCE = "ctl";
     private static final String STATUS = "status";
@@ -32,8 +35,9 @@ final class ControlInterpreter {
     }
 
     /**
-     * Converts a control request to a command line: {@code $WAVETANK.CTL.LAME.DUCK} with the body {@code n1} becomes
-     * {@code lame duck n1}. For the verb {@code DO}, the body is the whole line.
+     * Converts a control request, published to {@code $WAVETANK.CTL.<verb>}, to a command line. For example, the verb
+     * {@code LAME.DUCK} with the body {@code n1} becomes {@code lame duck n1}. For the verb {@code DO}, the body is the
+     * whole line.
      */
     static String toCommandLine(String verb, String body) {
         if (verb.equals(VERBATIM_VERB)) {

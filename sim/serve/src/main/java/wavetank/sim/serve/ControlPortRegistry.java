@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.OptionalInt;
 
 /**
- * Maps the client ports of a served cluster to its control port, using one small file per server in a per-user
- * temporary directory.
+ * Maps the client ports of a {@code wavetank serve} process to its control port, using one small file per server in a
+ * per-user temporary directory.
  */
 final class ControlPortRegistry {
     private static final Path DIRECTORY =
@@ -17,8 +17,8 @@ final class ControlPortRegistry {
     private ControlPortRegistry() {}
 
     /**
-     * Registers the control port for these client ports. If the files cannot be written, the cluster is still served
-     * but {@code wavetank ctl} cannot find it.
+     * Registers the control port for these client ports. If the files cannot be written, the cluster still accepts
+     * clients, but {@code wavetank ctl} cannot find it.
      */
     static void register(List<Integer> clientPorts, int controlPort) {
         try {

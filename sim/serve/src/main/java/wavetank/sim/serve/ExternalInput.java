@@ -3,7 +3,10 @@ package wavetank.sim.serve;
 import java.util.function.Consumer;
 import wavetank.sim.wire.ClientOperation;
 
-/** An input to the simulator from the outside world. Connection numbers start at 1 and are unique within a session. */
+/**
+ * An input to the simulator from a socket, a wall-clock timer or the operator. Connection numbers start at 1 and are
+ * unique within one run of {@code wavetank serve}.
+ */
 sealed interface ExternalInput {
     /** A client has connected to the server with this index. */
     record Connected(long connection, int server) implements ExternalInput {}

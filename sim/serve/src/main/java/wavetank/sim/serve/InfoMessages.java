@@ -19,7 +19,7 @@ final class InfoMessages {
     private final List<Integer> ports;
 
     /**
-     * Creates a builder.
+     * Creates the message factory for a cluster.
      *
      * @param ports client port by server index
      */

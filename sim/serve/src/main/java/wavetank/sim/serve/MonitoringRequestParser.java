@@ -20,8 +20,8 @@ final class MonitoringRequestParser {
     record ServiceRequest(String service, String body, String error) {}
 
     /**
-     * Type of a query parameter (NATS {@code decodeBool}, {@code decodeInt}, …), with the names that its error message
-     * uses.
+     * Type of a query parameter (NATS {@code decodeBool}, {@code decodeInt}, …), with the type name and the Go parse
+     * function that appear in the error message for an invalid value.
      */
     private enum ParameterType {
         TEXT("", "", ""),
@@ -72,7 +72,7 @@ final class MonitoringRequestParser {
     /**
      * A query parameter.
      *
-     * @param option the corresponding field of the service request
+     * @param option the name of the corresponding JSON field in the service request
      */
     private record Parameter(String name, ParameterType kind, String option) {}
 

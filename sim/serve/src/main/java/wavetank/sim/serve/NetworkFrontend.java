@@ -1,6 +1,8 @@
 package wavetank.sim.serve;
 
-/** The simulator's output interface to the sockets. Servers are identified by index. */
+/**
+ * The interface through which the simulator writes to and controls the real sockets. Servers are identified by index.
+ */
 interface NetworkFrontend {
     /** Sends bytes to a client. */
     void send(long connection, byte[] bytes);

@@ -61,12 +61,16 @@ public final class ServedCluster implements AutoCloseable {
 
     private static final int MAX_INPUTS_PER_FLUSH = 1_024;
 
-    /** Wall-clock time that one iteration may spend catching up. After that, virtual time falls behind. */
+    /**
+     * Wall-clock time that one iteration of the simulator loop may spend advancing virtual time to match the wall
+     * clock. If that is not enough, virtual time falls behind.
+     */
     private static final long MAX_CATCH_UP_NANOS = 100_000_000;
 
     /**
-     * Virtual µs that an iteration advances even after its wall-clock budget is spent. Responses are due within a few
-     * ms, so without this minimum, heavy client load would stall elections and acknowledgments.
+     * Virtual µs by which an iteration may advance even after {@link #MAX_CATCH_UP_NANOS} has elapsed. Simulated
+     * servers respond within a few virtual ms, so without this minimum, heavy client load would stall elections and
+     * acknowledgments.
      */
     private static final long MIN_ADVANCE_MICROS = 10_000;
 

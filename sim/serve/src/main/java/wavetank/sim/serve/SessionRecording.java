@@ -21,8 +21,9 @@ import wavetank.sim.wire.ClientOperationParser;
 import wavetank.sim.wire.ClientOperationWriter;
 
 /**
- * Line-based recording of a served session: the cluster's source, every input with its virtual time, and the final
- * digest. Replaying it reproduces the session without any clients.
+ * Line-based recording of a session in which real clients used a simulated cluster: the cluster's definition, every
+ * input with its virtual time, and a final digest (hash) with which a replay is verified. Replaying it reproduces the
+ * session without any clients.
  *
  * <p>An input line consists of the time in µs, a type tag and the input's fields. The tags are part of the file format:
  * {@code open} and {@code close} (a client connects or disconnects), {@code say} (a protocol operation), {@code broken}
@@ -42,15 +43,15 @@ public final class SessionRecording {
     /**
      * The definition of a served cluster.
      *
-     * @param name the scenario file name, or a topology
+     * @param name the scenario file name, or a topology such as {@code C1:3}
      * @param scenarioText the scenario file's content; empty for a topology
-     * @param epoch wall-clock time at virtual time 0, overriding the scenario's; if present, serving starts when
-     *     the simulated clocks reach the real time
+     * @param epoch wall-clock time at virtual time 0, overriding the scenario's; if present, virtual time is first
+     *     advanced until the simulated clocks show the current wall-clock time, and only then are clients served
      */
     public record Source(String name, String scenarioText, Optional<Instant> epoch) {
         /**
-         * Virtual time allowed for the cluster to form and create its streams. The simulated clocks start this long
-         * before the real time.
+         * Virtual time allowed for the cluster to form and create its streams. The simulated clocks start this far
+         * behind the wall clock.
          */
         public static final Duration STARTUP_TIME = Duration.ofMinutes(1);
 
@@ -59,8 +60,8 @@ public final class SessionRecording {
         }
 
         /**
-         * Advances a run to t0, the start of its timeline. If the source has an epoch, t0 is at least
-         * {@link #STARTUP_TIME} after it.
+         * Advances a run through its setup to the start of the scenario's timeline. If the source has an epoch, the
+         * timeline starts at least {@link #STARTUP_TIME} after the epoch.
          */
         void begin(ScenarioRun run) {
             run.startInteractive(epoch.isPresent() ? STARTUP_TIME.toNanos() / Micros.NANOS_PER_MICRO : 0);

@@ -16,9 +16,10 @@ import wavetank.sim.cluster.SimServer;
 import wavetank.sim.cluster.host.ServerState;
 
 /**
- * Deterministic core of a served cluster: applies inputs to the cluster and its client connections at virtual times.
+ * Deterministic core of a simulated cluster that real clients connect to: applies inputs to the cluster and its client
+ * connections at virtual times.
  *
- * <p>The same seed, times and inputs produce the same output bytes, which {@link #digest} covers.
+ * <p>The same seed, times and inputs produce the same output bytes, and therefore the same {@link #digest}.
  */
 final class SimulationDriver implements ClientConnection.Owner {
     private static final long FNV_PRIME = 0x100000001b3L;
@@ -176,8 +177,8 @@ final class SimulationDriver implements ClientConnection.Owner {
     }
 
     /**
-     * Runs an action in the server's process, as soon as the link from its clients is not cut and the server is not
-     * paused.
+     * Runs an action in the server's process. The action is deferred while a network fault blocks traffic from clients
+     * to the server, or while the server is paused.
      */
     private void runOnServer(SimServer server, Runnable action) {
         cluster.clientLinks().toServer(server.index(), () -> cluster.runInProcess(server, action));
@@ -266,7 +267,10 @@ final class SimulationDriver implements ClientConnection.Owner {
         }
     }
 
-    /** Runs an output action as soon as the link from the server to its clients is not cut. */
+    /**
+     * Runs an output action. The action is deferred while a network fault blocks traffic from the server to its
+     * clients.
+     */
     private void sendWhenUnblocked(ClientConnection client, Runnable action) {
         cluster.clientLinks().fromServer(client.server().index(), action);
     }
@@ -296,7 +300,7 @@ final class SimulationDriver implements ClientConnection.Owner {
                     control.execute(ControlInterpreter.toCommandLine(verb, body))
                             .toJson());
             if (!client.out().isEmpty()) {
-                // Bypasses the client link, which the command may have cut.
+                // Send directly, because the command itself may have blocked the simulated link to this client.
                 network.send(client.number(), client.out().drain());
             }
         });

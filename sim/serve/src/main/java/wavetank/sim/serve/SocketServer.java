@@ -44,10 +44,10 @@ import org.jspecify.annotations.Nullable;
 import wavetank.sim.wire.ClientOperationParser;
 
 /**
- * Netty frontend of a served cluster: one loopback listener per server, and the client connections.
+ * Netty socket layer of a simulated cluster: one loopback listener per server, and the client connections.
  *
  * <p>A single I/O thread parses commands and passes them to the simulator. It makes only the decisions that depend on
- * the wall clock: timeouts and slow consumers.
+ * the wall clock: when timers expire and which clients are slow consumers.
  */
 final class SocketServer implements NetworkFrontend {
     /** NATS {@code AUTH_TIMEOUT}. */
@@ -78,7 +78,7 @@ final class SocketServer implements NetworkFrontend {
 
     private static final long REBIND_INTERVAL_NANOS = 5_000_000;
 
-    /** Destination of the inputs. */
+    /** Receives the inputs from the sockets on behalf of the simulator. */
     interface InputSink {
         /** Queues an input, blocking while the queue is full. */
         void put(ExternalInput input);
@@ -502,8 +502,8 @@ final class SocketServer implements NetworkFrontend {
     }
 
     /**
-     * Retries a bind. The selector, or a child process forked at that moment, may briefly hold a port that was just
-     * closed.
+     * Retries a bind until it succeeds or times out. The NIO selector, or a child process forked while the socket was
+     * still open, may briefly hold a port that was just closed.
      */
     private static void retryBind(Runnable bind) {
         long deadline = System.nanoTime() + REBIND_TIMEOUT_NANOS;

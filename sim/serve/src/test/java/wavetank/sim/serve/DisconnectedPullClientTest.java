@@ -27,7 +27,11 @@ final class DisconnectedPullClientTest {
         return pub("$JS.API.CONSUMER.MSG.NEXT.O.C", reply, request);
     }
 
-    /** Returns a cluster with the R3 stream O and its R3 consumer C. */
+    /**
+     * Returns a harness for a cluster with stream {@code O} and its consumer {@code C}, each with three replicas.
+     *
+     * @param settings additional JSON fields of the consumer configuration, each preceded by a comma
+     */
     private static ProtocolHarness harnessWithConsumer(String settings) {
         ProtocolHarness harness = ProtocolHarness.of("C1:3", 1);
         long client = harness.login(0, ProtocolHarness.APP_CONNECT);

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Tests the NATS Java client against a served three-server cluster at 10x speed. */
+/** Tests the NATS Java client over TCP against a simulated three-server cluster that runs at 10x speed. */
 @SuppressWarnings("try") // Connection.close() may throw InterruptedException
 final class JavaClientTest {
     private static final int MESSAGES = 60;

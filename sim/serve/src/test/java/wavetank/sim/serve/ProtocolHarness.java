@@ -62,8 +62,8 @@ final class ProtocolHarness implements NetworkFrontend {
     }
 
     /**
-     * Creates a harness whose servers have the tags az:1 to az:3 in rotation, like those of
-     * {@code sim/conformance/natscli/capture}.
+     * Creates a harness whose servers have the tags az:1 to az:3 in rotation, like the real servers that the script
+     * {@code sim/conformance/natscli/capture} starts.
      */
     static ProtocolHarness withZoneTags(String topology, long seed) {
         List<Topology.Cluster> clusters = new ArrayList<>();
@@ -121,7 +121,7 @@ final class ProtocolHarness implements NetworkFrontend {
         }
     }
 
-    /** Connects and authenticates a client, and discards the handshake output. */
+    /** Connects and authenticates a client, and discards the server's handshake messages. */
     long login(int server, String connect) {
         long connection = connect(server);
         send(connection, connect + "PING\r\n");
@@ -156,7 +156,7 @@ final class ProtocolHarness implements NetworkFrontend {
         return all;
     }
 
-    /** Returns the client's output since the previous call. */
+    /** Returns the text that the client has received since the previous call. */
     String receive(long connection) {
         StringBuilder received = client(connection).received;
         String text = received.toString();
@@ -184,7 +184,10 @@ final class ProtocolHarness implements NetworkFrontend {
         }
     }
 
-    /** Advances time until the client's output contains {@code text}, and returns that output. */
+    /**
+     * Advances time until the client has received {@code text}, and returns everything that it received since the last
+     * read.
+     */
     String waitFor(long connection, String text) {
         await(text, () -> client(connection).received.indexOf(text) >= 0);
         return receive(connection);

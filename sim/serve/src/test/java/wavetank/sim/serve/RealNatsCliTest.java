@@ -18,8 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 import wavetank.sim.serve.RealNatsCli.Result;
 
 /**
- * Tests the real {@code nats} CLI against a served cluster. The tests are skipped unless it is on the PATH or
- * {@code WAVETANK_NATS_CLI} points to it; {@code .ci/run} installs it.
+ * Tests the real {@code nats} CLI over TCP against a simulated cluster. The tests are skipped unless the CLI is on the
+ * PATH or {@code WAVETANK_NATS_CLI} points to it; {@code .ci/run} installs it.
  */
 final class RealNatsCliTest {
     private static final long TIMEOUT_SECONDS = 30;

@@ -80,7 +80,7 @@ final class RecordedSessionTest {
             }
             harness.send(clients.get(clientIndex), step.input());
         }
-        // Advance in small steps, as a served cluster does.
+        // Advance in small steps, as `wavetank serve` does.
         long end = harness.driver().now() + step.pause();
         while (harness.driver().now() < end) {
             harness.runFor(Math.min(500, end - harness.driver().now()));

@@ -43,7 +43,7 @@ final class ServedClusterTest {
         assertThat(harness.receive(other)).as("another account").isEmpty();
     }
 
-    /** On real servers, 13 of 30 messages went to the remote member. */
+    /** For comparison, real servers delivered 13 of 30 messages to the queue group member on the other server. */
     @Test
     void balancesQueueGroupAcrossServers() {
         ProtocolHarness harness = ProtocolHarness.of("C1:3", 1);
@@ -426,7 +426,10 @@ final class ServedClusterTest {
         return info.replaceFirst("(?s).*?\"client_id\":(\\d+).*", "$1");
     }
 
-    /** The source has an epoch, so serving starts when the simulated clocks reach the wall-clock time. */
+    /**
+     * The source sets an epoch (the wall-clock time at virtual time 0) one minute in the past, so the cluster simulates
+     * that minute before it handles the first input.
+     */
     @Test
     void recordedSessionReplaysWithSameTrace()
             throws SessionRecording.InvalidRecordingException, IOException, InterruptedException {

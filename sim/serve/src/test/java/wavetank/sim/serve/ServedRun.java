@@ -21,9 +21,11 @@ import java.util.stream.Stream;
 import wavetank.sim.run.ScenarioRun;
 
 /**
- * Socket frontend for a run that the test advances itself, so that real programs can connect to its servers.
+ * Opens real sockets for the servers of a scenario run that the test advances itself, so that real programs can connect
+ * to them.
  *
- * <p>Virtual time follows the wall clock only while a program is connected, so a busy machine does not age the cluster.
+ * <p>Virtual time follows the wall clock only while a program is connected, so slow program startup on a busy machine
+ * adds no virtual time.
  */
 public final class ServedRun implements AutoCloseable {
     private static final long NANOS_PER_MICRO = 1_000;
@@ -91,8 +93,9 @@ public final class ServedRun implements AutoCloseable {
     }
 
     /**
-     * Returns free ports outside the ephemeral range, so that a restarted server gets its port back. A child process
-     * forked during the probe may briefly hold a port, so binding must retry.
+     * Returns free ports outside the ephemeral range, so that a restarted server can bind the same port again. A child
+     * process that is forked while a port is being tested may briefly inherit its socket, so the later bind must be
+     * retried.
      */
     private static List<Integer> freePorts(int count) {
         List<Integer> free = new ArrayList<>();
@@ -137,10 +140,10 @@ public final class ServedRun implements AutoCloseable {
     }
 
     /**
-     * Interrupts all background programs at the same virtual time.
+     * Sends SIGINT to all background programs at the same virtual time.
      *
-     * @param expectedLineCounts the number of output lines to wait for from each program, in start order; the
-     *     wait is bounded
+     * @param expectedLineCounts the number of output lines to wait for from each program, in start order; the wait
+     *     lasts at most {@link #OUTPUT_GRACE}
      * @return the result of each program
      */
     public List<RealNatsCli.Result> stopBackgroundProcesses(List<Long> expectedLineCounts) {
@@ -156,7 +159,8 @@ public final class ServedRun implements AutoCloseable {
                         .start()
                         .waitFor();
                 if (!backgroundProcess.process.waitFor(INTERRUPT_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-                    backgroundProcess.process.destroy(); // Background processes of a shell ignore SIGINT.
+                    // A process inherits an ignored SIGINT if a shell started the tests in the background.
+                    backgroundProcess.process.destroy();
                 }
                 result.add(new RealNatsCli.Result(
                         backgroundProcess.process.waitFor(), Files.readString(backgroundProcess.output)));

@@ -94,8 +94,8 @@ final class SocketServerTest {
     }
 
     /**
-     * The interval between the close of a connection and its notification is short, so the test repeats the race with
-     * varying delays.
+     * The race occurs only between the client's reset and the moment the socket layer reports it. That window is short,
+     * so the test repeats with varying delays.
      */
     @Test
     void toleratesClientResetRacingWithServerClose() throws IOException, InterruptedException {
@@ -142,7 +142,10 @@ final class SocketServerTest {
         }
     }
 
-    /** A child process forked at the wrong moment briefly keeps a closed socket open. */
+    /**
+     * Simulates a child process that inherited the listening socket at fork and briefly holds the port after the
+     * listener was closed.
+     */
     @Test
     void reopensListenerWhenPortIsBrieflyInUse() throws Exception {
         sockets.setAccepting(0, false);

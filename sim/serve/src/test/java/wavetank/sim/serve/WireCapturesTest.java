@@ -174,7 +174,10 @@ final class WireCapturesTest {
         return frame.verb().endsWith("MSG") ? line.replaceAll("( \\d+)? \\d+$", "") : line;
     }
 
-    /** Masks the values that vary between runs: the leader, the first responder and generated names. */
+    /**
+     * Masks the values that vary between runs, such as server names (any server may be the leader or respond first),
+     * generated ids and a replication lag of one entry.
+     */
     private static String mask(String json) {
         return json.replaceAll("([:\\[,])(<\\w+>)", "$1\"$2\"")
                 .replaceAll("\"n\\d(-c1)?\"", "\"n\"")

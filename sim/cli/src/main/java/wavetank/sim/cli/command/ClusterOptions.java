@@ -58,7 +58,9 @@ final class ClusterOptions {
                 : TopologyWriter.inlineTopology(ScenarioFiles.reread(file), scenario, config.isPresent());
     }
 
-    /** Returns the requested seed, or the scenario's first seed if none was requested. */
+    /**
+     * Returns the seed given by the option or by {@code WAVETANK_SEED}, or the scenario's first seed if neither is set.
+     */
     static long resolveSeed(String optionValue, CliConsole console, Scenario scenario) {
         return OptionValues.seed(optionValue, console).orElse(scenario.seeds()).stream()
                 .findFirst()

@@ -77,8 +77,8 @@ public final class ConformanceCommand implements Callable<Integer> {
     }
 
     /**
-     * Runs the seeds in parallel. The runs are independent and the results stay in seed order, so the output is
-     * deterministic.
+     * Runs a measurement once per seed, in parallel, and returns the timings in ms. The runs are independent and the
+     * results stay in seed order, so the output is deterministic.
      */
     private double[] sample(TimingMeasurement measurement) {
         return LongStream.rangeClosed(1, measurement.runCount(seeds))

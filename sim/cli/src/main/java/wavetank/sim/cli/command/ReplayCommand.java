@@ -98,6 +98,9 @@ public final class ReplayCommand implements Callable<Integer> {
         return index < lines.size() ? lines.get(index) : "(end of output)";
     }
 
+    /**
+     * Replays a recording written by {@code serve --record} and compares the resulting digest with the recorded one.
+     */
     private int replaySession(List<String> recorded, Optional<Consumer<String>> traceSink)
             throws SessionRecording.InvalidRecordingException {
         SessionRecording.ReplayResult outcome = SessionRecording.replay(recorded, traceSink);

@@ -112,8 +112,8 @@ public final class RunCommand implements Callable<Integer> {
     private String report = "";
 
     /**
-     * Present with {@code --report github}. Wrapped in an {@code Optional} and never captured by a lambda, so that
-     * other runs do not pay for loading the class.
+     * The GitHub Actions report, present only with {@code --report github}. It is never passed to a lambda, because
+     * that would load the class, and slow down startup, even when the option is not used.
      */
     private Optional<GithubReport> github = Optional.empty();
 
@@ -142,7 +142,10 @@ public final class RunCommand implements Callable<Integer> {
         return call();
     }
 
-    /** A scenario's runs, one per seed, in order. Calling one waits for its result. */
+    /**
+     * A scenario's runs, one per seed, in seed order. Calling an element of {@code runs} blocks until that run has
+     * finished.
+     */
     private record ScheduledRuns(Scenario scenario, List<Callable<RunExecutor.CompletedRun>> runs) {}
 
     @Override
@@ -227,8 +230,9 @@ public final class RunCommand implements Callable<Integer> {
     }
 
     /**
-     * Schedules one run per seed. Runs that need no buffering (one job, or one seed with full output) or that share an
-     * output file execute on the calling thread when awaited and print as they go.
+     * Schedules one run per seed. Normally the runs execute in parallel and their output is buffered. They instead
+     * execute on the calling thread, when their {@code Callable} is called, and print directly if they share an output
+     * file, if {@code --jobs} is 1, or if there is a single seed and {@code failuresOnly} is false.
      */
     private List<Callable<RunExecutor.CompletedRun>> scheduleRuns(
             Scenario scenario,

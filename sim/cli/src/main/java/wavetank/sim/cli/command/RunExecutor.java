@@ -73,8 +73,8 @@ final class RunExecutor implements AutoCloseable {
     }
 
     /**
-     * Returns the exit status of one scenario's runs. A scenario error is printed instead of thrown, so that other
-     * scenarios continue.
+     * Calls {@code scenarioRuns} and returns the exit status that it produces. A {@link ScenarioException} is printed
+     * and reported as bad input instead of being thrown, so that the remaining scenarios still run.
      */
     static int statusOf(Callable<Integer> scenarioRuns, CliConsole console) throws Exception {
         try {

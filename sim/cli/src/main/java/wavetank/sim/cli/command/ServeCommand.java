@@ -121,8 +121,9 @@ public final class ServeCommand implements Callable<Integer> {
     }
 
     /**
-     * Returns an epoch that aligns the servers' clocks with real time, unless the scenario sets its own. Real clients
-     * compute start times, such as one hour ago, from their own clocks.
+     * Returns the date and time at which the servers' clocks must start in order to match real time, or empty if the
+     * scenario sets its own epoch. The clocks must match because real clients compute timestamps, such as a consumer
+     * start time of one hour ago, from their own clocks.
      */
     private static Optional<Instant> epoch(Scenario scenario) {
         return scenario.epoch().equals(Scenario.DEFAULT_EPOCH)

@@ -146,8 +146,8 @@ public final class SweepCommand implements Callable<Integer> {
     }
 
     /**
-     * Stops the sweep if stdout is its only output and has been closed, or updates the {@code latest} link for a run
-     * that did not pass. Must be called in run order.
+     * Handles a completed run. With {@code --out}, points the {@code latest} symbolic link at the run if it did not
+     * pass. Otherwise stops the sweep if stdout has been closed. Must be called in run order.
      */
     private void onRunCompleted(Scenario scenario, RunResult result) {
         if (outDirectory.isEmpty()) {

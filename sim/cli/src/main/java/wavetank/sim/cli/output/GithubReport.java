@@ -42,7 +42,10 @@ public final class GithubReport {
     private static final int MAX_TITLE_LENGTH = 200;
     private static final int MAX_LISTED_SEEDS = 10;
 
-    /** A finding together with the other seeds that produced it. */
+    /**
+     * A finding (a violation, an unmet expectation or another failure) as first reported, together with the other seeds
+     * that produced the same finding.
+     */
     record Problem(Finding first, List<Long> otherSeeds) {
         /** Returns the annotation message. */
         String text() {
@@ -100,7 +103,7 @@ public final class GithubReport {
         }
     }
 
-    /** Records an expectation that was met in too few seeds. */
+    /** Records an expectation whose pass rate across the seeds was below the required minimum. */
     public void addUnmet(Scenario scenario, SeedTally.UnmetQuota unmet) {
         String text = "actual: " + unmet.actual() + "\nreproduce: ./wavetank run " + ShellWords.quote(scenario.file())
                 + " --seeds " + scenario.seeds().text() + reproduceFlags;
@@ -180,7 +183,7 @@ public final class GithubReport {
 
     // Job summary
 
-    /** Returns the current size of the summary file, which counts toward the size limit. */
+    /** Returns the current size of the summary file in bytes. Existing content counts toward GitHub's size limit. */
     private long summarySize() {
         try {
             return Files.size(Path.of(summaryFile));

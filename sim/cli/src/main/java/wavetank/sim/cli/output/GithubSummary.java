@@ -12,7 +12,10 @@ import wavetank.sim.scenario.SourceLocation;
 import wavetank.sim.scenario.text.DurationFormat;
 import wavetank.sim.scenario.text.Numbers;
 
-/** The Markdown job summary: the findings followed by a table of all runs, truncated to GitHub's size limit. */
+/**
+ * The GitHub Actions job summary in Markdown: the failures found, followed by a table of all runs, truncated to
+ * GitHub's size limit.
+ */
 final class GithubSummary {
     /** GitHub rejects a step summary larger than this. */
     static final int MAX_BYTES = 1 << 20;

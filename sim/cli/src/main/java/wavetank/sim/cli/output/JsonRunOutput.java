@@ -72,7 +72,10 @@ public final class JsonRunOutput implements RunOutput {
         });
     }
 
-    /** Writes a {@code heard} event: output of a command that runs in the background, such as {@code nats events}. */
+    /**
+     * Writes the output of a command that runs in the background, such as {@code nats events}. The JSON event type is
+     * {@code "heard"}.
+     */
     @Override
     public void onBackgroundOutput(long time, String command, String text) {
         writeLine("heard", line -> {
@@ -87,7 +90,7 @@ public final class JsonRunOutput implements RunOutput {
         writeLine("explain", line -> JsonTreeWriter.writeFields(line, explanation.facts()));
     }
 
-    /** Writes a {@code story} event: a change in the cluster, such as a leader election. */
+    /** Writes a change in the cluster, such as a leader election. The JSON event type is {@code "story"}. */
     @Override
     public void onClusterEvent(long time, String text) {
         writeLine("story", line -> {

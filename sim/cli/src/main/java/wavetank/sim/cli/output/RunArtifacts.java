@@ -86,7 +86,10 @@ public final class RunArtifacts implements AutoCloseable {
         }
     }
 
-    /** Updates the {@code latest} link. Must be called in run order. */
+    /**
+     * Points the {@code latest} symbolic link in the {@code --out} directory, if one was given, at this run's results.
+     * Must be called in run order.
+     */
     public void onRunCompleted(Scenario scenario, long seed) {
         if (!outDirectory.isEmpty()) {
             ResultDirectory.linkLatest(outDirectory, scenario, seed);

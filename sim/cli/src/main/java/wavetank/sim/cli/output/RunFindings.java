@@ -14,7 +14,7 @@ import wavetank.sim.scenario.SourceLocation;
 import wavetank.sim.scenario.text.DurationFormat;
 import wavetank.sim.scenario.text.Numbers;
 
-/** Output that collects the failures of one run, with their locations in the scenario file. */
+/** A run listener that collects the findings (failures) of one run, with their locations in the scenario file. */
 final class RunFindings extends NoOpOutput {
     /** The kinds of finding, most severe first. */
     enum Kind {

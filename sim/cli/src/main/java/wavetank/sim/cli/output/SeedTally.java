@@ -10,7 +10,10 @@ import wavetank.sim.scenario.SourceLocation;
 
 /** The aggregated results of one scenario over several seeds. */
 public final class SeedTally {
-    /** The counts for an expectation that must be met in a percentage of the seeds. */
+    /**
+     * The required and the observed pass rate of an expectation that must be met with a minimum percentage of the
+     * seeds.
+     */
     private static final class SeedQuota {
         final SourceLocation location;
         final double requiredPercent;
@@ -27,7 +30,7 @@ public final class SeedTally {
         }
     }
 
-    /** An expectation that was met in too few seeds. */
+    /** An expectation whose pass rate across the seeds was below the required minimum. */
     public record UnmetQuota(SourceLocation location, String expectation, String actual) {
         public String text() {
             return "UNMET " + expectation + ": " + actual + "\n";
@@ -55,7 +58,7 @@ public final class SeedTally {
         }
     }
 
-    /** Returns the expectations that were met in too few seeds. */
+    /** Returns the expectations whose pass rate was below the required minimum. */
     public List<UnmetQuota> unmetQuotas() {
         List<UnmetQuota> unmet = new ArrayList<>();
         quotas.forEach((text, quota) -> {

@@ -9,11 +9,14 @@ import wavetank.sim.scenario.Scenario;
 import wavetank.sim.scenario.text.Numbers;
 
 /**
- * The summary table of a sweep over several scenarios, with one row per scenario that counts lost messages and replica
- * divergence.
+ * The summary table of the {@code sweep} command, which runs several scenarios with many seeds each. Each row
+ * summarizes the message loss and replica divergence of one scenario.
  */
 public final class SweepTable {
-    /** The invariants that indicate that servers disagree on stream contents or assignments. */
+    /**
+     * The invariants whose violation means that servers disagree on the contents of a stream (D5) or on assignments
+     * (M1).
+     */
     private static final Set<Invariant> DIVERGENCE_INVARIANTS = Set.of(Invariant.D5, Invariant.M1);
 
     private final int titleWidth;

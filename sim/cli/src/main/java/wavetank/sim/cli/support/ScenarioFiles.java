@@ -63,8 +63,9 @@ public final class ScenarioFiles {
     }
 
     /**
-     * Returns the source of a loaded scenario with externally defined servers inlined. {@code overridden} says whether
-     * {@code --config} replaced its servers.
+     * Returns the YAML source of a loaded scenario, with any servers from nats-server configuration files inlined.
+     *
+     * @param overridden whether {@code --config} replaced the scenario's servers
      */
     public static String selfContainedText(Scenario scenario, boolean overridden) {
         return TopologyWriter.inlineTopology(reread(scenario.file()), scenario, overridden);

@@ -10,8 +10,8 @@ import wavetank.sim.scenario.text.ShellWords;
 import wavetank.sim.scenario.text.SyntaxException;
 
 /**
- * Runner for external programs such as filters and editors. Input and output go through temporary files, which rules
- * out pipe deadlocks.
+ * Runs external programs such as filters and editors. Input and output go through temporary files, which rules out pipe
+ * deadlocks.
  */
 public final class SubprocessRunner implements ProgramRunner {
     @Override

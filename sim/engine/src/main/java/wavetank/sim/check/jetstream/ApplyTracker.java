@@ -8,15 +8,18 @@ import wavetank.core.raft.log.EntryBatch;
 import wavetank.core.raft.log.Operation;
 
 /**
- * Tracker of the entries that a replica is currently applying. A response sent during that time is known to be
- * committed if it belongs to one of these entries.
+ * Tracks the entries that a replica is currently applying. If a response belongs to one of these entries, its operation
+ * is known to be committed.
  */
 final class ApplyTracker {
     private int server = RaftView.NO_PEER;
     private @Nullable StateMachine stateMachine;
     private @Nullable EntryBatch entries;
 
-    /** Index at which the next search starts, since responses are sent in entry order. */
+    /**
+     * Position in the batch at which the next search starts. Responses are sent in entry order, so each search resumes
+     * at the previous match.
+     */
     private int searchStart;
 
     void begin(RaftView view, long index, EntryBatch batch, StateMachine replica) {

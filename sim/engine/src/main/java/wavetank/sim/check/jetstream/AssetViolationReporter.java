@@ -10,14 +10,17 @@ import wavetank.sim.check.Violation;
 import wavetank.sim.check.Waiver;
 import wavetank.sim.check.raft.RaftChecker;
 
-/** Reporter for violations of the stream, consumer and assignment invariants. */
+/** Reports violations of the stream, consumer and assignment invariants. */
 final class AssetViolationReporter {
     private final CheckerConfig config;
     private final RaftChecker raft;
     private final LongSupplier clock;
     private final Consumer<Violation> sink;
 
-    /** Creates a reporter. {@code raft} tracks the waivers of each group. */
+    /**
+     * Creates a reporter. {@code raft} tracks each group's waivers, the conditions under which a violation is a known
+     * NATS anomaly.
+     */
     AssetViolationReporter(CheckerConfig config, RaftChecker raft, LongSupplier clock, Consumer<Violation> sink) {
         this.config = config;
         this.raft = raft;
@@ -29,7 +32,10 @@ final class AssetViolationReporter {
         return !config.skip().contains(invariant);
     }
 
-    /** Reports a violation in a group. The waivers of the groups that it depends on also apply. */
+    /**
+     * Reports a violation in a group. It counts as a known anomaly if a waiver applies to that group or to any group in
+     * {@code dependencies}.
+     */
     void report(
             Invariant invariant, String group, List<String> dependencies, int server, String expected, String actual) {
         report(invariant, group, dependencies, List.of(server), 1, expected, actual);
@@ -53,14 +59,14 @@ final class AssetViolationReporter {
         }
     }
 
-    /** Reports that the leader of the given term returned stale data (H1). */
+    /** Reports that the leader of the given term returned stale data, which violates stream linearizability (H1). */
     void reportStaleRead(String group, long term, int server, String expected, String actual) {
         raft.setReadTerm(group, term, true);
         report(Invariant.H1, group, List.of(), server, expected, actual);
         raft.setReadTerm(group, term, false);
     }
 
-    /** See {@link RaftChecker#grantWaiver}. */
+    /** Records that the waiver applies to the group; see {@link RaftChecker#grantWaiver}. */
     void grantWaiver(String group, Waiver waiver) {
         raft.grantWaiver(group, waiver);
     }

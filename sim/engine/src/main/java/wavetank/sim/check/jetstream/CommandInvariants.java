@@ -9,9 +9,9 @@ import wavetank.sim.cluster.ClusterObserver;
 import wavetank.sim.cluster.client.SimClient;
 
 /**
- * Checker that {@code nats} CLI commands terminate (L5). Every request completes or times out, so a command can run
- * forever only by repeating a request, for example by paging through an endless list or polling for a state that is
- * never reached.
+ * Checks that {@code nats} CLI commands terminate (invariant L5). Every request completes or times out, so a command
+ * can run forever only by repeating a request, for example by paging through an endless list or polling for a state
+ * that is never reached.
  */
 final class CommandInvariants implements ClusterObserver {
     private static final String API_PREFIX = "$JS.API.";
@@ -21,7 +21,10 @@ final class CommandInvariants implements ClusterObserver {
 
     private static final String DIRECT_GET_PREFIX = "$JS.API.DIRECT.GET.";
 
-    /** About 17 minutes at the CLI's polling interval of 500 ms. */
+    /**
+     * The number of identical requests after which a command is considered endless. This is about 17 minutes at the
+     * CLI's polling interval of 500 ms.
+     */
     private static final int MAX_REPEATED_REQUESTS = 2_000;
 
     private final AssetViolationReporter reporter;

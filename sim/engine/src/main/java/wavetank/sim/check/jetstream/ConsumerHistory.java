@@ -103,8 +103,8 @@ final class ConsumerHistory {
     }
 
     /**
-     * Returns whether all deliveries are known: the consumer had a single log, optionally followed by unreplicated
-     * operation.
+     * Returns whether all deliveries are known. This requires that the consumer had only one Raft log and that all of
+     * it was observed; the consumer may have run unreplicated afterwards.
      */
     boolean hasAllDeliveries() {
         return !hasUnobservedEntries && !groupName.isEmpty();
@@ -115,7 +115,7 @@ final class ConsumerHistory {
         return hasAllDeliveries() && !unreplicated;
     }
 
-    /** Returns whether the message is after the consumer's start and was never delivered. */
+    /** Returns whether the message is at or after the consumer's start position and was never delivered. */
     boolean isUndelivered(long streamSeq) {
         return streamSeq > skippedUpTo && !delivered.contains(streamSeq);
     }

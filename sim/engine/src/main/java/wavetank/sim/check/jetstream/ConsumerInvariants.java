@@ -26,7 +26,10 @@ import wavetank.core.stream.store.StreamStore;
 import wavetank.sim.check.Invariant;
 import wavetank.sim.cluster.ClusterObserver;
 
-/** Checker of the consumer invariants C1 to C6. */
+/**
+ * Checks the consumer invariants: monotonic ack floor (C1), floor ≤ delivered ≤ stream (C2), at-least-once delivery
+ * (C3), explicit-ack accounting (C4), the redelivery bound (C5) and delivery after quorum (C6).
+ */
 final class ConsumerInvariants implements ClusterObserver {
     private final ReplicaLocator replicas;
     private final StreamInvariants streams;
@@ -93,7 +96,10 @@ final class ConsumerInvariants implements ClusterObserver {
         return history;
     }
 
-    /** Checks C1 and C2 after a leader has applied entries. */
+    /**
+     * Checks, after a leader has applied entries, that the ack floor has not decreased (C1) and that ack floor ≤
+     * delivered sequence ≤ last stream sequence (C2).
+     */
     void onApplied(String group, RaftView view, ConsumerNode node) {
         if (!node.isLeader()) {
             return;
@@ -123,8 +129,9 @@ final class ConsumerInvariants implements ClusterObserver {
     }
 
     /**
-     * Returns whether no message up to the given sequence can be redelivered. A purge advances only the leader's floor,
-     * so the next leader may have a lower floor even though it knows all acknowledgments.
+     * Returns whether all messages up to the given sequence were delivered and none of them is pending. A purge
+     * advances the ack floor only on the leader, so the next leader may have a lower ack floor even though it has
+     * applied all acknowledgments.
      */
     private static boolean isFullyAckedUpTo(ConsumerState state, long upTo) {
         return state.deliveredStream() >= upTo
@@ -133,7 +140,10 @@ final class ConsumerInvariants implements ClusterObserver {
                         .isEmpty();
     }
 
-    /** Checks C2. A consumer that has delivered nothing yet may be positioned past the end of the stream. */
+    /**
+     * Checks that ack floor ≤ delivered sequence ≤ last stream sequence (C2). A consumer that has delivered nothing yet
+     * may be positioned past the end of the stream.
+     */
     private void checkBounds(String group, int server, ConsumerNode node) {
         ConsumerState state = node.state();
         boolean floorsInBounds =
@@ -171,7 +181,7 @@ final class ConsumerInvariants implements ClusterObserver {
         return stream == null ? "" : stream.group().name();
     }
 
-    /** Checks C5 and C6 for a delivery. */
+    /** Checks that a delivery does not exceed the delivery limit (C5) and is sent only after it is committed (C6). */
     @Override
     public void onDeliverySent(long now, int server, String account, Delivery message) {
         ServerInspector inspector = replicas.inspector(server);
@@ -225,8 +235,9 @@ final class ConsumerInvariants implements ClusterObserver {
     }
 
     /**
-     * Returns whether the operation is any delivery of the message. A redelivery replaces an uncommitted first delivery
-     * and is sent when that one commits (NATS {@code addReplicatedQueuedMsg}).
+     * Returns whether the operation records any delivery of the message. If a message is redelivered before its first
+     * delivery commits, the redelivery replaces the first delivery in the send queue and is sent when the first one
+     * commits (NATS {@code addReplicatedQueuedMsg}).
      */
     private static boolean isDeliveryOf(Object operation, Delivery message) {
         return operation instanceof ConsumerOp.Delivered delivered && delivered.streamSeq() == message.streamSeq();
@@ -286,8 +297,8 @@ final class ConsumerInvariants implements ClusterObserver {
     }
 
     /**
-     * Compares two replicas, ignoring pending messages below {@code firstSeq}, which only the leader drops immediately
-     * after a purge.
+     * Compares two replicas, ignoring pending messages below {@code firstSeq}. After a purge, the leader drops these
+     * immediately, but followers do not.
      */
     private static boolean hasEqualState(ConsumerState a, ConsumerState b, long firstSeq) {
         return a.deliveredConsumer() == b.deliveredConsumer()

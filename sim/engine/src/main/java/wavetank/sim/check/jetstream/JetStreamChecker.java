@@ -22,8 +22,8 @@ import wavetank.sim.cluster.SimServer;
 import wavetank.sim.cluster.client.SimClient;
 
 /**
- * Observer that checks the JetStream invariants: durability (D), consumers (C), assignments (M), client histories (H)
- * and command termination (L5).
+ * An observer that checks the JetStream invariants: durability (D1 to D6), consumers (C1 to C6), assignments (M1 to
+ * M5), client histories (H1 to H3) and command termination (L5).
  */
 public final class JetStreamChecker implements ClusterObserver {
     private final ApplyTracker applyTracker = new ApplyTracker();
@@ -34,7 +34,10 @@ public final class JetStreamChecker implements ClusterObserver {
     private final MembershipInvariants members;
     private final CommandInvariants commands;
 
-    /** Creates a checker that passes violations to {@code sink}. {@code raft} tracks the waivers of each group. */
+    /**
+     * Creates a checker that passes violations to {@code sink}. {@code raft} tracks each group's waivers, the
+     * conditions under which a violation is a known NATS anomaly.
+     */
     public JetStreamChecker(SimCluster cluster, CheckerConfig config, RaftChecker raft, Consumer<Violation> sink) {
         AssetViolationReporter reporter = new AssetViolationReporter(config, raft, cluster::now, sink);
         ReplicaLocator replicas = new ReplicaLocator(cluster);
@@ -56,14 +59,17 @@ public final class JetStreamChecker implements ClusterObserver {
         return members.problems().isEmpty() && !streams.isExpiring();
     }
 
-    /** Grants the waiver for halted replicas. Call this before reporting a liveness violation. */
+    /**
+     * Records which groups have a halted replica, so that their liveness violations count as known anomalies. Call this
+     * before reporting a liveness violation.
+     */
     public void waiveHaltedReplicas() {
         streams.waiveHaltedReplicas();
     }
 
     /**
-     * Returns whether the replica lacks a message that no limit, purge, delete or retention policy can have removed
-     * (D2).
+     * Returns whether the replica lacks a message that no limit, purge, delete or retention policy can have removed.
+     * For an acknowledged message, this violates "acknowledged messages survive" (D2).
      */
     public boolean isMissing(StreamNode replica, long seq) {
         return streams.isMissing(replica, seq);

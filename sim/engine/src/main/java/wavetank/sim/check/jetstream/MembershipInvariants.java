@@ -14,11 +14,14 @@ import wavetank.core.stream.StreamNode;
 import wavetank.sim.check.Invariant;
 
 /**
- * Checker that, in the final state, group membership matches the assignments (M2) and servers host exactly their
+ * Checks that, in the final state, group membership matches the assignments (M2) and servers host exactly their
  * assigned replicas (M4).
  */
 final class MembershipInvariants {
-    /** A mismatch with the assignments. {@code dependencies} lists the groups whose waivers also apply. */
+    /**
+     * A mismatch with the assignments. It counts as a known anomaly if a waiver applies to {@code group} or to any
+     * group in {@code dependencies}.
+     */
     record Problem(
             Invariant invariant, String group, List<String> dependencies, int server, String expected, String actual) {}
 

@@ -28,7 +28,10 @@ import wavetank.sim.cluster.MetaGroupFaults;
 import wavetank.sim.cluster.SimCluster;
 import wavetank.sim.cluster.client.SimClient;
 
-/** Checker of the assignment invariants M1, M3 and M5, and of D4 for whole streams. */
+/**
+ * Checks the invariants of the meta group's assignments: assignment agreement (M1), valid placement (M3), no
+ * unrequested deletion (M5), and no resurrection of deleted streams (D4).
+ */
 final class MetaInvariants implements ClusterObserver {
     /** A server's assignments at one applied index. */
     private record ObservedState(int server, MetaSnapshot state) {}
@@ -61,7 +64,7 @@ final class MetaInvariants implements ClusterObserver {
     /** The last applied index checked on each server. */
     private final long[] checkedIndexes;
 
-    /** The assignments implied by the meta log so far, applying each index once. */
+    /** The assignments that result from applying each meta log entry observed so far exactly once. */
     private MetaState expectedState = new MetaState();
 
     private long lastIndex;
@@ -133,7 +136,7 @@ final class MetaInvariants implements ClusterObserver {
         }
     }
 
-    /** Checks the placement (M3) and that a deleted stream does not reappear (D4). */
+    /** Checks that the placement is valid (M3) and that a deleted stream does not reappear (D4). */
     private void onAssigned(StreamAssignment assignment, int server) {
         StreamAssignment before = expectedState.stream(assignment.account(), assignment.name());
         boolean isSameStream = before != null && before.created().equals(assignment.created());
@@ -191,7 +194,10 @@ final class MetaInvariants implements ClusterObserver {
                 actual);
     }
 
-    /** Checks M5 for streams that vanished without a log entry because the current leader never learned of them. */
+    /**
+     * Checks for unrequested deletions (M5) that have no log entry: streams that disappeared because the current meta
+     * leader never received their assignment.
+     */
     void checkFinalState() {
         MetaState actualState = replicas.assignments();
         for (StreamAssignment stream :
@@ -212,7 +218,10 @@ final class MetaInvariants implements ClusterObserver {
 
     // ---- applied state
 
-    /** Checks M1. Removed servers are skipped, because they stop in the middle of the entry that removes them. */
+    /**
+     * Checks that servers with the same applied index have the same assignments (M1). Removed servers are skipped,
+     * because they stop partway through applying the entry that removes them.
+     */
     @Override
     public void afterStep(long now, String group, RaftView view) {
         int server = view.self();
@@ -230,8 +239,9 @@ final class MetaInvariants implements ClusterObserver {
     }
 
     /**
-     * Returns whether to compare states at this index. Sampling large states is sufficient, because a difference
-     * persists. The interval is a power of two so that all servers sample the same indexes.
+     * Returns whether to compare states at this index. Large states are compared only at some indexes, which is
+     * sufficient because a difference persists. The interval is a power of two so that all servers select the same
+     * indexes.
      */
     private static boolean isComparisonDue(long index, MetaState state) {
         return index % Integer.highestOneBit(Math.max(1, state.size() / STREAMS_PER_SAMPLING_INTERVAL)) == 0;
@@ -257,8 +267,8 @@ final class MetaInvariants implements ClusterObserver {
     }
 
     /**
-     * Compares component by component, because bootstrapping the record's generated {@code equals} would slow down
-     * short runs.
+     * Compares component by component, because the first call of a record's generated {@code equals} has a JVM linkage
+     * cost that would slow down short runs.
      */
     private static boolean isSame(MetaSnapshot a, MetaSnapshot b) {
         return a.size() == b.size()

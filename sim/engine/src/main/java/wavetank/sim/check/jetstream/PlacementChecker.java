@@ -10,8 +10,8 @@ import wavetank.sim.cluster.ClusterSpec;
 import wavetank.sim.cluster.SimCluster;
 
 /**
- * Checker of stream placement (M3). Only newly added peers are checked, because existing ones may predate the current
- * constraints.
+ * Checks that stream replicas satisfy the placement constraints (M3). Only newly added peers are checked, because
+ * existing ones may predate the current constraints.
  */
 final class PlacementChecker {
     private final SimCluster cluster;
@@ -64,8 +64,8 @@ final class PlacementChecker {
     }
 
     /**
-     * Returns the cluster of a stream without a placement cluster. A moving stream belongs to the cluster of its last
-     * peer.
+     * Returns the cluster to which a stream belongs if its placement does not specify one. For a stream that is being
+     * moved, this is the cluster of the last peer in its list.
      */
     private String homeCluster(StreamAssignment stream) {
         List<Integer> peers = stream.group().peers();

@@ -22,16 +22,19 @@ import wavetank.sim.cluster.client.SimClient;
 import wavetank.sim.json.RequestReader;
 
 /**
- * Checker of stream reads (H1). Leader reads must be linearizable with publishes: they see every message that was
- * acknowledged or read before they began. Follower reads may be stale, but must be monotonic for each client and
- * replica.
+ * Checks stream reads for linearizability (H1). Leader reads must be linearizable with publishes: they see every
+ * message that was acknowledged or read before they began. Follower reads may be stale, but must be monotonic for each
+ * client and replica.
  */
 final class ReadInvariants implements ClusterObserver {
     private static final String MSG_GET_PREFIX = "$JS.API.STREAM.MSG.GET.";
     private static final String DIRECT_GET_PREFIX = "$JS.API.DIRECT.GET.";
     private static final String ALL_SUBJECTS = ">";
 
-    /** Values of a read's target that are not sequences: the stream's newest message, and any other query. */
+    /**
+     * Special values of {@code PendingRead.target}, which is otherwise a sequence: {@code NEWEST} for a read of the
+     * stream's newest message, and {@code OTHER} for any other query.
+     */
     private static final long NEWEST = 0;
 
     private static final long OTHER = -1;

@@ -12,13 +12,14 @@ final class RealTimeOrder {
     static final long NONE = Long.MIN_VALUE;
 
     /**
-     * The times at which the highest completed position increased. The next list holds those positions; both ascend.
+     * The times at which the highest position of any completed operation increased. {@code highestPositions} holds the
+     * corresponding positions. Both lists are in ascending order.
      */
     private final LongArrayList completionTimes = new LongArrayList();
 
     private final LongArrayList highestPositions = new LongArrayList();
 
-    /** Returns the highest position that had completed before {@code time}, or {@link #NONE}. */
+    /** Returns the highest position of any operation that completed before {@code time}, or {@link #NONE}. */
     long highestCompletedBefore(long time) {
         int low = 0;
         int high = completionTimes.size();
@@ -43,7 +44,10 @@ final class RealTimeOrder {
         return isConsistent;
     }
 
-    /** Records that a response has revealed the operation at the given position. */
+    /**
+     * Records that a response showed a client the effect of the operation at the given position, which therefore counts
+     * as completed.
+     */
     void observe(long now, long position) {
         int last = highestPositions.size() - 1;
         if (last < 0 || position > highestPositions.getLong(last)) {

@@ -15,7 +15,7 @@ import wavetank.core.stream.StreamNode;
 import wavetank.sim.cluster.SimCluster;
 import wavetank.sim.cluster.SimServer;
 
-/** Lookup of the stream and consumer replicas in a cluster. Paused and stopped servers are skipped. */
+/** Finds the stream and consumer replicas in a cluster. Paused and stopped servers are skipped. */
 final class ReplicaLocator {
     /** A stream replica and its server. */
     record StreamReplica(int server, StreamNode node) {}

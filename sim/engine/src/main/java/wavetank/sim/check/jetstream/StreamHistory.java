@@ -32,7 +32,7 @@ final class StreamHistory {
 
     private long removedBelow;
 
-    /** The Raft group whose log is being followed. */
+    /** The Raft group whose log entries are currently being recorded. */
     private String groupName = "";
 
     private long lastIndex;
@@ -46,7 +46,10 @@ final class StreamHistory {
     /** Whether messages may have been removed by an operation that is in no log. */
     private boolean hasUnloggedRemovals;
 
-    /** Whether the stream has ever had a configuration that removes messages. */
+    /**
+     * Whether the stream's configuration has ever allowed automatic removal of messages, for example by limits or the
+     * retention policy.
+     */
     private boolean hadRemovingConfig;
 
     /** The highest sequence observed on any replica. */
@@ -82,7 +85,10 @@ final class StreamHistory {
         }
     }
 
-    /** Records the store's state after an apply. Returns whether an entry deleted a sequence that did not exist yet. */
+    /**
+     * Records the store's state after entries were applied. Returns whether an entry deleted a sequence that did not
+     * exist yet.
+     */
     boolean onApplied(StreamStore store) {
         lastSeq = Math.max(lastSeq, store.lastSeq());
         hadRemovingConfig |= removesMessages(store.config());

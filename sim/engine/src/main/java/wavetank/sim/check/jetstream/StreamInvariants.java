@@ -30,7 +30,10 @@ import wavetank.sim.check.Waiver;
 import wavetank.sim.cluster.ClusterObserver;
 import wavetank.sim.cluster.client.SimClient;
 
-/** Checker of the publish and durability invariants D1 to D6 and H1 to H3. {@link ReadInvariants} checks reads. */
+/**
+ * Checks the durability invariants (D1 to D6) and the invariants on publishes: linearizability (H1), expected-sequence
+ * writes (H2) and the duplicate window (H3). {@link ReadInvariants} checks reads.
+ */
 final class StreamInvariants implements ClusterObserver {
     /** A publish awaiting its response. */
     private static final class PendingPublish {
@@ -207,7 +210,10 @@ final class StreamInvariants implements ClusterObserver {
         }
     }
 
-    /** Updates the history and the waivers after a replica has applied entries. */
+    /**
+     * Updates the history after a replica has applied entries, and records any waiver (a condition that makes a
+     * violation a known NATS anomaly) that now applies.
+     */
     void onApplied(String group, StreamNode node) {
         StreamHistory history = historiesByGroup.get(group);
         if (history != null) {
@@ -476,7 +482,10 @@ final class StreamInvariants implements ClusterObserver {
             return !message.headers().get("Nats-Scheduler").isEmpty();
         }
 
-        /** Returns whether the stream may hold restored messages, either its own or through a mirror or source. */
+        /**
+         * Returns whether the stream may hold messages from a backup, because it was restored itself or because it
+         * mirrors or sources a stream that may have been.
+         */
         private boolean mayHoldRestoredMessages() {
             boolean isMirrorOrSource = stream.config().mirror() != null
                     || !stream.config().sources().isEmpty();
@@ -484,7 +493,10 @@ final class StreamInvariants implements ClusterObserver {
                     || !restoredStreams.isEmpty() && (isMirrorOrSource || restoredStreams.contains(identity(stream)));
         }
 
-        /** Checks D3 and returns the number of stored messages that no client published. */
+        /**
+         * Checks that every stored message was published by a client (D3), and returns the number of messages that were
+         * not.
+         */
         long countUnpublished() {
             if (mayHoldRestoredMessages()) {
                 return 0;

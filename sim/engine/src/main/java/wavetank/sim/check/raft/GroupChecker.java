@@ -15,8 +15,8 @@ import wavetank.sim.cluster.SimCluster;
 import wavetank.sim.cluster.raft.StorageLoss;
 
 /**
- * Checker of the Raft invariants for one group. Checks are incremental: each entry and commit is examined once per
- * member, an election costs one entry lookup, and a leader's commit costs one lookup per quorum member.
+ * Checks the Raft invariants for one group. Checks are incremental: each entry and commit is examined once per member,
+ * an election costs one entry lookup, and a leader's commit costs one lookup per quorum member.
  */
 final class GroupChecker {
     private final CheckerConfig config;
@@ -29,14 +29,14 @@ final class GroupChecker {
     private final LogInvariants log;
 
     /**
-     * The highest term and last log index of each server before it lost log entries or was reset. They bound the
-     * entries that it may have acknowledged.
+     * The highest term and last log index of each server before it lost log entries or was reset. They are upper bounds
+     * on the entries that it may have acknowledged.
      */
     private final long[] termAtLoss;
 
     private final long[] lastIndexAtLoss;
 
-    /** Bit set of the servers that may have lost their vote when they next start. */
+    /** Bit set of the servers whose persisted vote may be missing at their next start. */
     private long possiblyLostVotes;
 
     private final Long2IntOpenHashMap leadersByTerm = new Long2IntOpenHashMap();
@@ -90,7 +90,7 @@ final class GroupChecker {
         churn.onLeaderLost(now);
     }
 
-    /** Records an election and checks L4. */
+    /** Records an election and checks that leadership is stable while no fault is active (L4). */
     void onLeaderElected(long now, int server) {
         if (config.faultActive().getAsBoolean()) {
             churn.reset();
@@ -100,7 +100,7 @@ final class GroupChecker {
         }
     }
 
-    /** Returns whether the group was deleted: no server has its state, and not because of data loss. */
+    /** Returns whether the group was deleted, that is, no server has state for it and data loss is not the cause. */
     boolean isDeleted() {
         for (MemberObservation observed : observations) {
             if (observed != null) {
@@ -167,8 +167,8 @@ final class GroupChecker {
     }
 
     /**
-     * Returns whether a group with committed entries elected this leader with votes only from members that never had
-     * its state.
+     * Returns whether the group has committed entries, but this leader was elected only by members that never stored
+     * any of them.
      */
     private boolean isRebootstrapped(RaftView view) {
         boolean hasNoEarlierEntries =
@@ -206,8 +206,8 @@ final class GroupChecker {
     }
 
     /**
-     * Discards the history of the entries that every log has compacted. The newest of them is kept for the leader
-     * completeness check.
+     * Discards the recorded entries that all members have compacted out of their logs. The newest of them is kept for
+     * the leader completeness check.
      */
     private void prune() {
         long lowestIndex = Long.MAX_VALUE;
@@ -283,8 +283,8 @@ final class GroupChecker {
     }
 
     /**
-     * Checks that only members voted (S10). While fewer peers are known than the cluster size, any voter may be a
-     * member (NATS {@code shouldCountVoteFromPeer}).
+     * Checks that only members voted (S10). While the leader knows fewer peers than the cluster size, any voter may be
+     * a member that it does not know yet (NATS {@code shouldCountVoteFromPeer}).
      */
     private void checkVoters(RaftView view, int server, long term) {
         long nonMembers = view.voters() & ~view.peers();
@@ -298,8 +298,8 @@ final class GroupChecker {
     }
 
     /**
-     * Checks that a commit has a quorum in the configuration before or after it (S6). While peers are unknown or being
-     * added, any server's acknowledgment counts.
+     * Checks that a newly committed entry is stored on a quorum of the peer set from either before or after the commit
+     * (S6). While some peers are unknown or being added, any server's acknowledgment counts.
      */
     private void checkCommitQuorum(RaftView view, MemberObservation before, int server, boolean isAddingPeer) {
         boolean advanced = view.commit() > before.commit && view.commit() > view.snapshotIndex();

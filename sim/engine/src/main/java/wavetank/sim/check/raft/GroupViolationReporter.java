@@ -8,7 +8,7 @@ import wavetank.sim.check.Invariant;
 import wavetank.sim.check.Severity;
 import wavetank.sim.check.Violation;
 
-/** Reporter for violations of the Raft invariants in one group. */
+/** Reports violations of the Raft invariants in one group. */
 final class GroupViolationReporter {
     private final String group;
     private final CheckerConfig config;

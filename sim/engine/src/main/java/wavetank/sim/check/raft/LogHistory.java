@@ -28,8 +28,8 @@ final class LogHistory {
         }
 
         /**
-         * Returns whether the log has this entry at {@code index}. Logs share their batches, so reference equality
-         * usually decides.
+         * Returns whether the log has this entry at {@code index}. Logs share their batch objects, so a reference
+         * comparison is usually sufficient.
          */
         @SuppressWarnings("ReferenceEquality")
         boolean matches(RaftView view, long index) {

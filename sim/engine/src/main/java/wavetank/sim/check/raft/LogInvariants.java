@@ -5,7 +5,10 @@ import wavetank.core.raft.RaftView;
 import wavetank.core.raft.log.EntryBatch;
 import wavetank.sim.check.Invariant;
 
-/** Checker that the logs and commits of a group's members agree (S2, S4, S5). */
+/**
+ * Checks that the logs and commits of a group's members agree: log matching (S2), leader completeness (S4) and state
+ * machine safety (S5).
+ */
 final class LogInvariants {
     /** Maximum length of an entry's description in a violation. */
     private static final int MAX_DESCRIPTION_LENGTH = 160;
@@ -86,8 +89,8 @@ final class LogInvariants {
     }
 
     /**
-     * Reports the entries missing from a leader that is not {@linkplain #isComplete complete}. Its log then becomes the
-     * reference, so they are reported only once.
+     * Reports the entries missing from a leader that is not {@linkplain #isComplete complete}. Later checks no longer
+     * treat these entries as committed, so they are reported only once.
      */
     void reportMissing(RaftView view, int server) {
         long last = lastRequiredIndex(view);

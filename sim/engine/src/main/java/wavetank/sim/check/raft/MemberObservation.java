@@ -15,7 +15,7 @@ final class MemberObservation {
     long snapshotIndex;
     boolean catchingUp;
 
-    /** The last term that the member learned only during a catch-up. */
+    /** The last term that the member learned during a catch-up and may not have persisted. */
     long unpersistedTerm;
 
     /** Whether the snapshot was just loaded or received and is not yet applied. */
@@ -30,7 +30,7 @@ final class MemberObservation {
     /** The last peer set that the member took from its log or a snapshot, or 0. */
     long adoptedPeers;
 
-    /** The peer set with which the member started although its log has a newer one, or 0. */
+    /** The member's initial peer set if its log contained a newer one at startup, otherwise 0. */
     long stalePeers;
 
     /** The last index checked for log matching. */

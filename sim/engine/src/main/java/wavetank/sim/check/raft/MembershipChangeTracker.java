@@ -9,7 +9,10 @@ import wavetank.sim.check.CheckerConfig;
 import wavetank.sim.check.Invariant;
 import wavetank.sim.check.Waiver;
 
-/** Tracker of the uncommitted membership changes in a group's logs. It checks S9 and detects the related waivers. */
+/**
+ * Tracks the uncommitted membership changes in a group's logs. It checks that at most one change is uncommitted (S9),
+ * and detects the membership-related waivers (conditions that make a violation a known NATS anomaly).
+ */
 final class MembershipChangeTracker {
     private final CheckerConfig config;
     private final WaiverTracker waivers;
@@ -97,8 +100,8 @@ final class MembershipChangeTracker {
     }
 
     /**
-     * Returns whether the member fails to reflect an uncommitted change, or does not track the last one as in flight
-     * (NATS {@code membChange}). Later entries for a peer override earlier ones.
+     * Returns whether the member's peer set does not reflect an uncommitted change, or the member has not marked the
+     * last change as in progress (NATS {@code membChange}). Later entries for a peer override earlier ones.
      */
     private static boolean ignoresChange(RaftView view, LongArrayList changes) {
         long seenPeers = 0;

@@ -15,7 +15,10 @@ import wavetank.sim.check.Waiver;
 import wavetank.sim.cluster.ClusterObserver;
 import wavetank.sim.cluster.raft.StorageLoss;
 
-/** Observer that checks the Raft invariants S1 to S10 and L4 whenever a group member changes state. */
+/**
+ * An observer that checks the Raft safety invariants (S1 to S10) and leader stability (L4) whenever a group member
+ * changes state.
+ */
 public final class RaftChecker implements ClusterObserver {
     private final CheckerConfig config;
     private final Consumer<Violation> sink;
@@ -41,8 +44,8 @@ public final class RaftChecker implements ClusterObserver {
     }
 
     /**
-     * Returns true only if checks are sampled. Skipping heartbeats would then change which events are sampled, whereas
-     * it is harmless if every event is checked.
+     * Returns true if logs are compared only at every Nth event, because skipping heartbeats would then change which
+     * events are selected. If every event is checked, heartbeats can safely be skipped.
      */
     @Override
     public boolean observesHeartbeats() {
@@ -77,7 +80,10 @@ public final class RaftChecker implements ClusterObserver {
         checkerFor(group).onDataLoss(server, loss);
     }
 
-    /** Grants the group a waiver for the rest of the run. */
+    /**
+     * Records that the waiver, a condition that makes certain violations known NATS anomalies, applies to the group for
+     * the rest of the run.
+     */
     public void grantWaiver(String group, Waiver waiver) {
         checkerFor(group).grantWaiver(waiver);
     }

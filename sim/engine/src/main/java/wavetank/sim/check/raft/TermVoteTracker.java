@@ -4,7 +4,7 @@ import java.util.Arrays;
 import wavetank.core.raft.RaftView;
 import wavetank.sim.check.Invariant;
 
-/** Checker of the term and vote that each member of a group has persisted (S7). */
+/** Checks that each member's persisted term never decreases and that it votes at most once per term (S7). */
 final class TermVoteTracker {
     private final GroupViolationReporter reporter;
 
@@ -58,8 +58,9 @@ final class TermVoteTracker {
     }
 
     /**
-     * Returns whether the member learned its term only during a catch-up, including from the final entry. Such a term
-     * is not persisted until the member acts in it, so a crash may lose it (NATS {@code processAppendEntry}).
+     * Returns whether the member learned its term only during a catch-up, possibly from the entry that ended the
+     * catch-up. NATS does not persist such a term immediately, so a crash may lose it (NATS
+     * {@code processAppendEntry}).
      */
     private static boolean isTermUnpersisted(RaftView view, MemberObservation observed) {
         boolean fromLastCatchup = observed.catchingUp || observed.unpersistedTerm == view.term();

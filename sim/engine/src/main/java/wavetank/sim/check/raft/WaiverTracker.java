@@ -9,7 +9,10 @@ import wavetank.sim.check.Severity;
 import wavetank.sim.check.Waiver;
 import wavetank.sim.cluster.raft.StorageLoss;
 
-/** Tracker of the events in one Raft group that waive invariants. */
+/**
+ * Tracks which waivers apply to one Raft group. A waiver is a condition under which an invariant violation counts as a
+ * known NATS anomaly.
+ */
 final class WaiverTracker {
     private final CheckerConfig config;
     private final Set<Waiver> granted = EnumSet.noneOf(Waiver.class);
@@ -87,7 +90,10 @@ final class WaiverTracker {
         staleLeaderRead = stale;
     }
 
-    /** Returns the current severity of violating the invariant. No waiver applies in the {@code textbook} profile. */
+    /**
+     * Returns the current severity of violating the invariant. No waiver applies in the {@code textbook} profile
+     * (standard Raft).
+     */
     Severity severity(Invariant invariant) {
         boolean waived = invariant.waivers().stream().anyMatch(this::applies);
         return waived && !config.hasVersion(RaftProfile.TEXTBOOK) ? Severity.ANOMALY : Severity.VIOLATION;

@@ -50,9 +50,9 @@ final class AssetRequestRouter {
     }
 
     /**
-     * Routes the message and returns whether the subject has interest. A consumer reset always has interest, like the
-     * rest of the API, although only the consumer leader handles it (NATS {@code processServiceImport} filters out the
-     * other servers).
+     * Routes the message and returns whether its subject has a subscriber (interest). A consumer reset request always
+     * counts as having one, like other JetStream API requests, although only the consumer leader handles it (NATS
+     * {@code processServiceImport} filters out the other servers).
      */
     boolean route(ClientMessage message) {
         String subject = message.subject();
@@ -74,8 +74,9 @@ final class AssetRequestRouter {
     }
 
     /**
-     * Handles a stream's PubAck for a message that a consumer pushed to it. It counts as a flow control response but
-     * never as a message ack.
+     * Handles the PubAck that a stream sends after a push consumer has delivered a message to one of the stream's
+     * subjects. A PubAck sent to a flow control subject counts as a flow control response. One sent to an ack subject
+     * is ignored.
      */
     void onStreamResponse(int from, String account, Inbox to) {
         if (to.subject().startsWith(FLOW_CONTROL_PREFIX)) {
@@ -130,7 +131,7 @@ final class AssetRequestRouter {
         return true;
     }
 
-    /** Routes a snapshot chunk or its acknowledgment. */
+    /** Routes a chunk of a stream snapshot (a backup or restore), or the acknowledgment of a chunk. */
     private boolean routeSnapshotTransfer(ClientMessage message) {
         String subject = message.subject();
         Payload payload = message.payload();

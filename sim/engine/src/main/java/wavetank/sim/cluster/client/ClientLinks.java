@@ -69,11 +69,18 @@ public final class ClientLinks {
         return direction(inbound, server).cuts > 0 || direction(outbound, server).cuts > 0;
     }
 
+    /**
+     * Cuts one direction of the server's client links. Cuts are counted, so each one needs its own call to
+     * {@link #heal}.
+     */
     public void cut(int server, boolean toServer) {
         direction(toServer ? inbound : outbound, server).cuts++;
     }
 
-    /** Removes one cut. */
+    /**
+     * Reverts one call to {@link #cut}. Once no cut remains in this direction, the held messages are delivered in
+     * order.
+     */
     public void heal(int server, boolean toServer) {
         Direction direction = direction(toServer ? inbound : outbound, server);
         direction.cuts--;

@@ -46,7 +46,7 @@ public final class ClientRegistry {
         return ++lastId;
     }
 
-    /** Returns the empty connection table of a starting process. */
+    /** Creates and returns the connection registry of a server process that is starting. */
     public ConnectionRegistry onProcessStarted(Host server) {
         ConnectionRegistry table = new ConnectionRegistry(
                 loop, servers, server, 2 * clientLatency.median(), client -> drop(client, "Kicked"));
@@ -54,7 +54,10 @@ public final class ClientRegistry {
         return table;
     }
 
-    /** Discards the connection table of an ended process. Its clients notice only on {@link #disconnectClientsOf}. */
+    /**
+     * Discards the connection registry of a process that has ended. Its clients do not detect the disconnection until
+     * {@link #disconnectClientsOf} is called.
+     */
     public void onProcessEnded(Host server) {
         connections[server.index()] = null;
     }
@@ -109,7 +112,7 @@ public final class ClientRegistry {
         }
     }
 
-    /** Returns the client information that its server attaches to requests. */
+    /** Returns the information about the client that the client's server attaches to its requests. */
     ClientInfo clientInfo(SimClient client) {
         String localCluster = client.host().cluster();
         List<String> otherClusters = new ArrayList<>();

@@ -14,13 +14,16 @@ import wavetank.sim.net.Latency;
 import wavetank.sim.wire.HeaderBlock;
 
 /**
- * Carries messages between clients and their servers, and hands every client message to the {@link SubjectRouter}.
+ * Carries messages between clients and their servers, and passes every client message to the {@link SubjectRouter}.
  *
- * <p>It applies latency and link faults to simulated clients. Messages of protocol clients have already crossed a
- * socket, so they are routed immediately.
+ * <p>It applies latency and link faults to simulated clients. Messages from external clients that speak the NATS
+ * protocol ({@link ProtocolClient}) have already crossed a socket, so they are routed immediately.
  */
 public final class ClientTransport {
-    /** Distinguishes the latency draws of client links from those of server links. */
+    /**
+     * Used in place of a Raft group id when sampling latency, so that client links and server links get independent
+     * random values.
+     */
     private static final int CLIENT_DRAWS = Host.NO_GROUP - 1;
 
     private final EventLoop loop;
@@ -111,7 +114,10 @@ public final class ClientTransport {
         }
     }
 
-    /** Routes a message that the server has read from a protocol client, and returns whether it has interest. */
+    /**
+     * Routes a message that the server has read from a {@link ProtocolClient}, and returns whether its subject has a
+     * subscriber.
+     */
     boolean onProtocolMessage(SimClient client, RoutedMessage encoded) {
         Inbox reply = encoded.reply().isEmpty()
                 ? Inbox.NONE
@@ -139,7 +145,8 @@ public final class ClientTransport {
     // ---- to the client
 
     /**
-     * Runs {@code arrival} when a message reaches the client, no earlier than {@code earliest}, and returns that time.
+     * Schedules {@code arrival} for the time at which a message reaches the client, but no earlier than
+     * {@code earliest}. Returns the scheduled time.
      */
     long sendToClient(SimClient client, long earliest, int bytes, Runnable arrival) {
         long at = Math.max(earliest, arrivalTime(client, false, bytes));

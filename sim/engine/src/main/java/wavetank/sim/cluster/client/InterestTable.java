@@ -21,7 +21,10 @@ import wavetank.sim.cluster.transport.ServerTransport;
  * <p>Interest travels over the routes, so a partitioned server does not learn of changes.
  */
 public final class InterestTable {
-    /** Interest announced to other servers, once for all local subscriptions with the same values. */
+    /**
+     * Interest as announced to other servers. Local subscriptions with the same account, subject and queue group share
+     * one announcement.
+     */
     private record Interest(String account, String subject, String queue) {}
 
     /** Another server's interest, valid for the connection on which it was announced. */
@@ -58,7 +61,7 @@ public final class InterestTable {
     private final Map<ClientSubscription, Subscriber> localSubscribers = new LinkedHashMap<>();
     private final Map<RemoteInterest, Subscriber> remoteSubscribers = new LinkedHashMap<>();
 
-    /** Callbacks by the interest that they watch. */
+    /** The callbacks registered with {@link #watch}, keyed by the interest that they watch. */
     private final Map<Outbox.Interest, List<Runnable>> watchers = new LinkedHashMap<>();
 
     private long randomDrawCount;
@@ -120,7 +123,10 @@ public final class InterestTable {
 
     // ---- remote interest
 
-    /** Discards the peer's old interest and sends it all local interest. */
+    /**
+     * Handles a new route to server {@code other}: discards the interest that it announced earlier and sends it all
+     * local interest.
+     */
     public void onRouteConnected(int other) {
         List<RemoteInterest> stale = remoteSubscribers.keySet().stream()
                 .filter(remote -> remote.server() == other)
@@ -248,7 +254,7 @@ public final class InterestTable {
         return found;
     }
 
-    /** Returns all matching plain subscribers and one member of each matching queue group. */
+    /** Returns all matching subscribers that are not in a queue group, and one member of each matching queue group. */
     private List<Subscriber> selectSubscribers(@Nullable SimClient from, String account, String subject) {
         Matches matches = new Matches();
         tree(account).match(subject, subscriber -> {
@@ -402,7 +408,10 @@ public final class InterestTable {
         return recipients;
     }
 
-    /** Returns all matching local plain subscribers and one local member of each named queue group. */
+    /**
+     * Returns all matching local subscribers that are not in a queue group, and one local member of each queue group in
+     * {@code queues}.
+     */
     private List<Subscriber> selectLocalSubscribers(String account, String subject, List<String> queues) {
         Matches matches = new Matches();
         tree(account).match(subject, subscriber -> {

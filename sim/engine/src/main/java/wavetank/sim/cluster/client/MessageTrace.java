@@ -33,7 +33,10 @@ final class MessageTrace implements PublishTrace {
     private final List<MessageTraceEvent.Step> steps = new ArrayList<>();
     private int hops;
 
-    /** Stages that must complete before the event is published: routing, and optionally a stream. */
+    /**
+     * Number of stages that must still complete before the event is published. Routing is one stage, and processing by
+     * a local stream leader, if any, is another.
+     */
     private int pendingStages = 1;
 
     private MessageTrace(
@@ -102,7 +105,10 @@ final class MessageTrace implements PublishTrace {
         steps.add(new MessageTraceEvent.Egress(now(), peer, "", to.subject(), to.queue(), error));
     }
 
-    /** Records a hop and returns the message as the other server receives it. */
+    /**
+     * Records that the message is forwarded to server {@code other}, and returns the message as that server receives
+     * it.
+     */
     TracedMessage recordServerEgress(int other) {
         String nextHop = (hop.isEmpty() ? "" : hop + ".") + ++hops;
         steps.add(new MessageTraceEvent.Egress(now(), peer(servers, server.index(), other), nextHop, "", "", ""));

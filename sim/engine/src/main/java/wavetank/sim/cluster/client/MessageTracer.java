@@ -13,8 +13,8 @@ import wavetank.sim.loop.EventLoop;
 /**
  * Routes traced messages. Every server on the path reports the message's ingress and egress (NATS {@code msgtrace.go}).
  *
- * <p>A traced message reaches the same recipients as an ordinary one, but is reported as entering another cluster
- * through the single gateway connection.
+ * <p>A traced message reaches the same recipients as an ordinary one. If a recipient is in another cluster, the trace
+ * shows the message passing through the one gateway connection to that cluster.
  */
 final class MessageTracer {
     private final EventLoop loop;
@@ -125,8 +125,9 @@ final class MessageTracer {
     }
 
     /**
-     * Forwards to another cluster. The trace reports that the gateway server relays the message. The simulator sends it
-     * over each target's own link, so that it cannot overtake the interest update for its reply subject.
+     * Forwards the message to another cluster. The trace reports that the gateway server relays it, but the simulator
+     * sends it directly to each target server. This keeps it from overtaking the interest update for its reply subject,
+     * which uses the same link.
      */
     private void forwardThroughGateway(MessageTrace trace, int gateway, SortedMap<Integer, List<String>> targets) {
         TracedMessage forwarded = trace.recordServerEgress(gateway);
@@ -173,9 +174,9 @@ final class MessageTracer {
     // ---- services
 
     /**
-     * Routes to a service and returns whether one has interest. Services imported from the system account do not
-     * receive trace-only messages. Pulls, acks and direct gets are served even if they are trace-only, and their
-     * handlers do not appear in the trace.
+     * Routes the message to a built-in server handler and returns whether one subscribes to the subject. Services
+     * imported from the system account do not receive trace-only messages. Pull requests, acks and direct gets are
+     * processed even if they are trace-only, and their handlers do not appear in the trace.
      */
     private boolean routeToService(MessageTrace trace, SimClient client) {
         TracedMessage traced = trace.message();

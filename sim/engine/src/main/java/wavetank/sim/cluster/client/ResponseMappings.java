@@ -14,7 +14,7 @@ import wavetank.core.server.env.AccountConfig;
  * response type singleton).
  */
 final class ResponseMappings {
-    /** The oldest mapping is evicted beyond this limit. */
+    /** Maximum number of mappings. When it is exceeded, the oldest mapping is evicted. */
     private static final int MAX_MAPPINGS = 10_000;
 
     /** Keys of the inboxes that may still receive a response, in creation order. */
@@ -39,7 +39,7 @@ final class ResponseMappings {
         }
     }
 
-    /** Returns whether a response may pass, and removes the mapping if there is one. */
+    /** Returns whether a response may be delivered to the inbox, and removes the inbox's mapping if there is one. */
     boolean consume(Inbox inbox) {
         return !isImported(inbox) || mappings.remove(key(inbox));
     }

@@ -20,7 +20,10 @@ final class ServiceRequestRouter {
     private static final String REQUIRED_API_LEVEL_HEADER = "Nats-Required-Api-Level";
     private static final String ACCOUNT_PLACEHOLDER = "<account>";
 
-    /** System services that every account imports, mapped to their subjects in the system account. Never iterated. */
+    /**
+     * System services that every account imports, mapped to their subjects in the system account. The map is used only
+     * for lookups, so its unspecified iteration order does not affect determinism.
+     */
     private static final Map<String, String> IMPORTS = Map.of(
             "$SYS.REQ.ACCOUNT.PING.CONNZ", "$SYS.REQ.ACCOUNT." + ACCOUNT_PLACEHOLDER + ".CONNZ",
             "$SYS.REQ.SERVER.PING.CONNZ", "$SYS.REQ.ACCOUNT." + ACCOUNT_PLACEHOLDER + ".CONNZ",
@@ -80,7 +83,7 @@ final class ServiceRequestRouter {
         return true;
     }
 
-    /** Sends an API request to one server, without auditing it. */
+    /** Sends an API request to one server. No audit advisory is published for the request. */
     void sendTo(Host server, ClientMessage message) {
         ClientInfo client = clients.clientInfo(message.sender());
         send(server, newCall(message, message.subject(), client, isFromSystemAccount(message), message.reply()));

@@ -34,7 +34,10 @@ public final class SimClient {
     private final ClientChannel toServer;
     private final ClientChannel fromServer;
 
-    /** Listeners of outstanding requests, by request number. Never iterated. */
+    /**
+     * Listeners of outstanding requests, by request number. The map is used only for lookups, so its iteration order
+     * does not affect determinism.
+     */
     private final Long2ObjectOpenHashMap<ResponseListener> pendingRequests = new Long2ObjectOpenHashMap<>();
 
     /** Traffic counters from the server's point of view. */
@@ -46,7 +49,7 @@ public final class SimClient {
     private boolean connected = true;
     private @Nullable Consumer<SimClient> disconnectListener;
 
-    /** The protocol client behind this connection, or null. */
+    /** The NATS protocol state set by {@link #attachProtocol}, or null if that method has not been called. */
     private @Nullable ProtocolClient attachedClient;
 
     SimClient(
@@ -140,7 +143,7 @@ public final class SimClient {
      *
      * @param receiver receives the messages of the client's subscriptions, without further latency
      * @param echo whether the client receives its own messages
-     * @param wantsNoResponders whether a request without interest gets status 503
+     * @param wantsNoResponders whether the client receives status 503 when a request has no subscriber
      */
     public ProtocolClient attachProtocol(ProtocolClient.Receiver receiver, boolean echo, boolean wantsNoResponders) {
         ProtocolClient client = new ProtocolClient(transport, this, receiver, echo, wantsNoResponders);
@@ -155,7 +158,10 @@ public final class SimClient {
         }
     }
 
-    /** Returns the protocol client's subscriptions, or otherwise one inbox for each outstanding request. */
+    /**
+     * Returns the subscriptions that monitoring reports: those of the attached protocol client or, if there is none,
+     * one inbox for each outstanding request.
+     */
     private List<ServerSockets.Subscription> subscriptions() {
         ProtocolClient protocolClient = attachedClient;
         if (protocolClient != null) {
@@ -279,7 +285,7 @@ public final class SimClient {
         }
     }
 
-    /** Sends a response of server {@code from} over this connection to the request's listener. */
+    /** Sends a response from server {@code from} over this connection to the request's listener. */
     void sendResponse(long request, int from, ApiResponse response, Payload payload) {
         countOutbound(payload.size());
         transport.sendToClient(this, 0, payload.size(), () -> {
@@ -288,7 +294,7 @@ public final class SimClient {
         });
     }
 
-    /** Sends a message or status of server {@code from} over this connection to the request's listener. */
+    /** Sends a message or status from server {@code from} over this connection to the request's listener. */
     void sendDelivery(long request, int from, Delivery delivery) {
         Headers headers = delivery.headers();
         int headerBytes = delivery.isStatus() ? HeaderBlock.write(headers).length : headers.size();

@@ -9,8 +9,8 @@ import wavetank.sim.json.RequestWriter;
 /**
  * Makes one server's mirror and source traffic visible to subscribers.
  *
- * <p>Real servers send this traffic through the account, where wildcard subscribers receive it. The simulator sends it
- * directly between servers and publishes a copy to clients, but not to streams.
+ * <p>Real servers publish this traffic on subjects in the stream's account, so wildcard subscribers receive it. The
+ * simulator sends it directly between servers and publishes a copy to clients, but not to streams.
  */
 public final class SourceTrafficPublisher {
     private static final String CREATE_PREFIX = "$JS.API.CONSUMER.CREATE.";

@@ -30,7 +30,10 @@ public final class SubjectRouter {
     private final EventLoop loop;
     private final RandomSource random;
 
-    /** Account names in sorted order. A subject inbox identifies its account by position. */
+    /**
+     * Account names in sorted order. An inbox created by {@link #subjectInbox} stores the index of its account in this
+     * list in place of a client id.
+     */
     private final List<String> accounts;
 
     private final List<InterestTable> interestTables = new ArrayList<>();
@@ -67,7 +70,7 @@ public final class SubjectRouter {
 
     // ---- interest
 
-    /** Adds the interest table of the next server. */
+    /** Creates the interest table of a newly added server. */
     public void onServerAdded() {
         interestTables.add(new InterestTable(interestTables.size(), interestTables, servers, random));
     }
@@ -179,7 +182,9 @@ public final class SubjectRouter {
         return subject.endsWith(".") || subject.startsWith(".") || subject.contains("..");
     }
 
-    /** Routes to a consumer, service or stream, and returns whether one has interest. */
+    /**
+     * Routes the message to a consumer, service or stream, and returns whether any of them subscribes to its subject.
+     */
     boolean routeToServers(ClientMessage message) {
         String subject = message.subject();
         if (AssetRequestRouter.handles(subject)) {
@@ -305,8 +310,9 @@ public final class SubjectRouter {
     }
 
     /**
-     * Publishes to the subscribers and streams of an inbox subject. A stream stores the message under its original
-     * subject, and a status message without its code and description (NATS {@code processInboundJetStreamMsg}).
+     * Publishes to the clients and streams that subscribe to an inbox subject. A stream stores an ordinary message
+     * under its original subject. It stores a status message without the status code and description (NATS
+     * {@code processInboundJetStreamMsg}).
      */
     private boolean publishToInbox(int from, String account, RoutedMessage message) {
         boolean hasSubscriber = interestTable(from).publish(null, account, message);

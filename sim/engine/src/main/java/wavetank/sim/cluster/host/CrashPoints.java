@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import wavetank.core.raft.storage.WriteKind;
 
 /**
- * Injects crashes in the middle of a step, between two disk operations.
+ * Injects crashes while a server is handling an event, between two disk operations.
  *
  * <p>Writes before the crash point are visible after the restart and writes after it are not. Messages that the process
  * had not sent yet are never sent.
@@ -33,7 +33,7 @@ public final class CrashPoints {
         final Point point;
         final Runnable crash;
 
-        /** Remaining visits to the point, including the one that crashes. */
+        /** How many more times the process must reach the point, including the time at which it crashes. */
         int remainingVisits;
 
         ArmedPoint(Host server, Point point, int occurrence, Runnable crash) {
@@ -48,11 +48,15 @@ public final class CrashPoints {
 
     private final ArrayList<ArmedPoint> armedPoints = new ArrayList<>();
 
-    /** The server that is executing its last step; its outgoing messages are dropped. */
+    /**
+     * Index of the server that will crash as soon as it has applied the current entry, or {@link #NO_SERVER}. Its
+     * outgoing messages are dropped.
+     */
     private int crashingServer = NO_SERVER;
 
     /**
-     * Crashes a server on its {@code occurrence}-th visit to the point from now on, unless its process ends first.
+     * Crashes a server when it reaches the point for the {@code occurrence}-th time from now, unless its process ends
+     * first.
      *
      * @param crash the crash action, such as a kill or a power-off
      * @return an action that disarms the point
@@ -71,7 +75,10 @@ public final class CrashPoints {
         }
     }
 
-    /** Returns whether the server is in its last step, so that its outgoing messages must be dropped. */
+    /**
+     * Returns whether the server will crash as soon as it has applied the current entry, in which case its outgoing
+     * messages must be dropped.
+     */
     public boolean isCrashing(int server) {
         return server == crashingServer;
     }
@@ -107,8 +114,8 @@ public final class CrashPoints {
     }
 
     /**
-     * Passes {@link Point#BEFORE_COMMIT_APPLIED}. If the server will crash right after the apply, this also suppresses
-     * the messages sent during it, such as a PubAck.
+     * Reports that the server has reached {@link Point#BEFORE_COMMIT_APPLIED}. If the server will crash right after
+     * applying the entry, this also suppresses the messages that it sends while applying it, such as a PubAck.
      */
     public void beforeApply(Host server) {
         if (!armedPoints.isEmpty()) {

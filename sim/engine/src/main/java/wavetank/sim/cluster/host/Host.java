@@ -16,7 +16,7 @@ public abstract class Host {
     /** Maximum number of hosts, because a peer set is a 64-bit mask. */
     public static final int MAX_HOSTS = Long.SIZE;
 
-    /** The group number used in random draws that belong to no Raft group. */
+    /** Used in place of a Raft group id when generating random values that do not belong to any group. */
     public static final int NO_GROUP = -1;
 
     private final int index;
@@ -115,7 +115,10 @@ public abstract class Host {
         return incarnation;
     }
 
-    /** Runs a task in the current process: now, after it resumes, or never if there is none or it ends first. */
+    /**
+     * Runs a task in the current server process, immediately or, if the process is paused, after it resumes. The task
+     * is dropped if no process is running or the process ends while paused.
+     */
     public void runInProcess(Runnable task) {
         runInProcess(incarnation, task);
     }

@@ -12,7 +12,10 @@ import static wavetank.core.kernel.Micros.SECOND;
  * individual values.
  */
 public final class ServiceTimes {
-    /** Time from process start until it dials its peers; inferred from the fastest observed recovery, 213 ms. */
+    /**
+     * Time from the start of a server process until it connects to its peers. It is inferred from the fastest recovery
+     * observed on real servers, 213 ms.
+     */
     public static final long BOOT = 80 * MILLISECOND;
 
     /**
@@ -26,22 +29,25 @@ public final class ServiceTimes {
 
     public static final long DIAL_JITTER = 20 * MILLISECOND;
 
-    /** Interval at which Raft nodes check for a route while their server has none (NATS {@code raft.run}). */
+    /**
+     * Interval at which Raft nodes check for a route connection while their server has none (NATS {@code raft.run}).
+     */
     public static final long ROUTING_POLL = 100 * MILLISECOND;
 
     /**
-     * Time to create a new member's directories and files, excluding the synced write of its peer file; fitted.
+     * Time to create the directories and files of a new Raft group member, excluding the synced write of its peer file.
+     * The value is fitted to measurements.
      *
-     * <p>It decides whether a replacement replica receives the first message that the leader sends after applying the
-     * change. A replica that misses it becomes current a second later. On real servers, it was missed in 15 of 30, 27
-     * of 59 and 8 of 16 trials without much load, but in only 31 of 180 under CPU contention. With this value, about
-     * 40% of simulated replicas miss it.
+     * <p>It determines whether a replacement replica receives the first message that the leader sends after applying
+     * the membership change. A replica that misses this message catches up one second later. Real replicas missed it in
+     * 15 of 30, 27 of 59 and 8 of 16 trials under light load, but in only 31 of 180 under CPU contention. With this
+     * value, about 40% of simulated replicas miss it.
      */
     public static final long CREATE_GROUP_FILES = 900;
 
     /**
-     * Time to load, send and store one message during replica catch-up. For 1 KiB messages, the real server logs 7 to 9
-     * us each for 100,000 messages and 10 to 18 us for a few thousand.
+     * Time to load, send and store one message during replica catch-up. With 1 KiB messages, real server logs show 7 to
+     * 9 µs per message in a catch-up of 100,000 messages, and 10 to 18 µs in a catch-up of a few thousand.
      */
     public static final long CATCHUP_PER_MESSAGE = 10;
 

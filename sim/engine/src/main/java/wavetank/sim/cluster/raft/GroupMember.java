@@ -17,8 +17,8 @@ import wavetank.sim.cluster.host.Host;
 import wavetank.sim.loop.WaitStage;
 
 /**
- * One member of a Raft group on one server. It connects the Raft node to its state machine and holds the notifications
- * pending between them.
+ * One member of a Raft group on one server. It connects the Raft node to its state machine and queues the node's
+ * notifications (signals) until the state machine can receive them.
  */
 public final class GroupMember extends HostedNode implements RaftMember {
     private final MultiRaftRuntime runtime;
@@ -27,7 +27,7 @@ public final class GroupMember extends HostedNode implements RaftMember {
     private final StateMachine stateMachine;
     private final byte peer;
 
-    /** Slot in the group, owned until the member stops. */
+    /** Position of this member in the per-server arrays of its {@link SimGroup}. It is valid until the member stops. */
     private byte slot;
 
     /** Notifications pending for the state machine; null if there are none. */
@@ -58,7 +58,7 @@ public final class GroupMember extends HostedNode implements RaftMember {
     /** Time at which pending disk writes complete. No message leaves earlier. */
     long diskReadyAt;
 
-    /** Number of writes and syncs so far; an input to their random draws. */
+    /** Number of writes and syncs so far. It is an input to the random sampling of their latencies. */
     int diskOps;
 
     GroupMember(MultiRaftRuntime runtime, SimGroup group, Host server, RaftNode node, StateMachine stateMachine) {
@@ -90,7 +90,7 @@ public final class GroupMember extends HostedNode implements RaftMember {
         slot = (byte) newSlot;
     }
 
-    /** Returns the channel to another server that has a slot. */
+    /** Returns the channel to server {@code other}, which must have a slot in the {@link SimGroup}. */
     PeerChannel channelTo(int other) {
         if (lastChannel == null || lastChannel.to != other) {
             lastChannel = group.channel(peer, other);
@@ -129,7 +129,7 @@ public final class GroupMember extends HostedNode implements RaftMember {
         return !creatingFiles;
     }
 
-    /** Queues the message if the node's loop has not started, and returns whether it did. */
+    /** Queues the message if the node's loop has not started, and returns whether the message was queued. */
     boolean queueIfNotRunning(InFlightMessage m) {
         if (running) {
             return false;
@@ -204,7 +204,10 @@ public final class GroupMember extends HostedNode implements RaftMember {
 
     // ---- from the node to the state machine
 
-    /** Returns true only if {@link #processPendingWork} would do nothing. It may return false even then. */
+    /**
+     * Returns true only if {@link #processPendingWork} would do nothing. The check is conservative: false does not
+     * guarantee that there is work.
+     */
     boolean hasNoPendingWork() {
         return applyCursor >= node().commit() && signals == null && recovered && !node().hasProposals();
     }
@@ -236,9 +239,9 @@ public final class GroupMember extends HostedNode implements RaftMember {
     }
 
     /**
-     * Returns the next time the member needs a timer: for its node's deadline, or to flush proposals made while its
-     * disk was busy. A leader takes no proposals while it writes, so the waiting ones form one batch (NATS
-     * {@code runAsLeader}).
+     * Returns when the member's timer must next fire: at its node's deadline, or when the disk becomes idle if
+     * proposals are waiting. A leader does not process proposals during a disk write, so those that arrive in the
+     * meantime form one batch (NATS {@code runAsLeader}).
      */
     long wakeAt() {
         long nodeDeadline = node().deadline();
@@ -246,8 +249,8 @@ public final class GroupMember extends HostedNode implements RaftMember {
     }
 
     /**
-     * Returns whether {@link #wakeAt} may be before {@code time}. Unlike {@code wakeAt}, it rarely needs to draw the
-     * random election timeout.
+     * Returns whether {@link #wakeAt} may be before {@code time}. It is cheaper than {@code wakeAt}, because it rarely
+     * needs to compute the random election timeout.
      */
     boolean mayWakeBefore(long time) {
         return node().isDueBefore(time) || node().hasProposals();
@@ -326,8 +329,9 @@ public final class GroupMember extends HostedNode implements RaftMember {
     }
 
     /**
-     * Returns the node, ready for a call: the group is unquiesced, effects are attributed to this member, and pending
-     * work is processed afterwards.
+     * Prepares a call to the node and returns the node. It resumes normal simulation of the group if its heartbeats
+     * were being skipped, attributes the call's effects to this member, and arranges for pending work to be processed
+     * afterwards.
      */
     private RaftNode prepareNodeForCall() {
         runtime.markDirty(this);

@@ -31,7 +31,10 @@ public final class ImpairedLinkSender {
         this.random = random;
     }
 
-    /** Sends a message over TCP. The event's {@code time} must be its unimpaired arrival time. */
+    /**
+     * Sends a message over TCP. The event's {@code time} must be the time at which it would arrive if the link were not
+     * impaired.
+     */
     public void send(Link link, Event event, long departure, int bytes) {
         boolean queueWasEmpty = link.queue().isEmpty();
         if (queueWasEmpty && link.transmissionTime(bytes) == 0) {

@@ -5,16 +5,15 @@ import wavetank.core.raft.Message;
 
 /** A pooled Raft message together with its delivery state. */
 final class InFlightMessage extends Message {
-    /**
-     * Values that replace the connection number once the message has left the link: RECEIVED if it is in the receiver's
-     * socket buffer, AT_NODE if the server has queued it for the node.
-     */
+    /** Value of {@code connection} once the message has left the link and is in the receiver's socket buffer. */
     static final int RECEIVED = -1;
 
+    /** Value of {@code connection} once the receiving server has queued the message for the Raft node. */
     static final int AT_NODE = -2;
 
     /**
-     * The channel that carries the message. The member that is the channel's receiver at arrival time gets the message.
+     * The channel that carries the message. The message is delivered to whichever member is running on the receiving
+     * server when it arrives.
      */
     PeerChannel channel;
 
@@ -22,7 +21,7 @@ final class InFlightMessage extends Message {
     @Nullable
     InFlightMessage nextFree;
 
-    @SuppressWarnings("NullAway.Init") // the channel is set by address()
+    @SuppressWarnings("NullAway.Init") // the channel is set by addressTo()
     InFlightMessage() {}
 
     /** Addresses the message to the current connection of the channel. */

@@ -9,8 +9,8 @@ import wavetank.sim.net.Link;
 import wavetank.sim.net.LinkMatrix;
 
 /**
- * Applies changes to the links between servers. Before a link changes, the groups with members at both ends are
- * unquiesced.
+ * Applies changes to the links between servers. Before a link changes, every idle Raft group with members at both ends
+ * stops skipping heartbeats (see {@link QuiescenceManager#unquiesce}).
  */
 public final class LinkController {
     private final MultiRaftRuntime runtime;
@@ -31,7 +31,7 @@ public final class LinkController {
             discardQueued(links.link(b, a));
             for (int i = 0;
                     i < runtime.allGroups().size();
-                    i++) { // An indexed loop does not allocate, even when interpreted.
+                    i++) { // An indexed loop allocates no iterator, even before the JIT has compiled it.
                 runtime.allGroups().get(i).onReconnect(a, b);
             }
         }
@@ -65,7 +65,7 @@ public final class LinkController {
         links.link(from, to).cut(runtime.now(), dropsMessages);
     }
 
-    /** Removes one cut. Stalled messages are released when the link reopens. */
+    /** Reverts one call to {@link #cut}. Messages held by the cut are delivered once the link reopens. */
     public void heal(int from, int to) {
         unquiesceGroupsOn(from, to);
         Link link = links.link(from, to);

@@ -24,11 +24,14 @@ import wavetank.sim.loop.WaitStage;
 import wavetank.sim.net.LinkMatrix;
 
 /**
- * Runs all Raft groups of a simulation. It takes their messages and timers from the event loop, steps the nodes and
- * processes the resulting work.
+ * Runs all Raft groups of a simulation. It takes their messages and timers from the event loop, passes them to the
+ * nodes and processes the resulting work.
+ *
+ * <p>An idle group can be quiesced, which means that its heartbeats are skipped rather than simulated (see
+ * {@link QuiescenceManager}).
  */
 public final class MultiRaftRuntime implements EventLoop.Handler {
-    /** Limit of the timer pool. Quiesced groups need no timers, so the surplus is discarded. */
+    /** Maximum size of the timer pool. Quiesced groups need no timers, so timers beyond this limit are discarded. */
     private static final int MAX_POOLED_TIMERS = 1_024;
 
     private final EventLoop loop = new EventLoop(this);
@@ -282,7 +285,7 @@ public final class MultiRaftRuntime implements EventLoop.Handler {
     }
 
     /**
-     * Starts a member's node over its storage. The member queues incoming messages until
+     * Creates and starts a member whose Raft node uses the given storage. The member queues incoming messages until
      * {@link GroupMember#startRunning} is called.
      */
     public GroupMember startMember(
@@ -329,7 +332,10 @@ public final class MultiRaftRuntime implements EventLoop.Handler {
         }
     }
 
-    /** Handles an arrival off the fast path: the receiver is absent or not ready, or the link is cut or closed. */
+    /**
+     * Handles a message that cannot be delivered immediately, because the receiver is absent or not ready, or the link
+     * is cut or closed.
+     */
     private void onObstructedArrival(InFlightMessage m) {
         GroupMember member = m.channel.receiver;
         if (member == null || m.isConnectionClosed()) {
@@ -393,8 +399,8 @@ public final class MultiRaftRuntime implements EventLoop.Handler {
     }
 
     /**
-     * Processes the work that a message triggered. It is a separate method because the JIT has used up its inlining
-     * budget on the step, and one call is cheaper than several.
+     * Processes the work that a message triggered. The work is grouped in one method for speed: the JIT exhausts its
+     * inlining budget on {@code RaftNode.step}, and one call that is not inlined is cheaper than several.
      */
     private void afterDelivery(GroupMember member, InFlightMessage m) {
         pool.release(m);
@@ -514,7 +520,10 @@ public final class MultiRaftRuntime implements EventLoop.Handler {
         }
     }
 
-    /** Releases a server's backlog in order, then lets its members check their timers. */
+    /**
+     * Delivers the events in a server's backlog in order, then makes its members process pending work and reschedule
+     * their timers.
+     */
     public void releaseBacklog(Host server) {
         for (Event event : server.drainBacklog()) {
             loop.release(event, now(), WaitStage.IN_SERVER);
@@ -564,7 +573,10 @@ public final class MultiRaftRuntime implements EventLoop.Handler {
         return members;
     }
 
-    /** Returns the combined digest of all groups, in creation order. */
+    /**
+     * Returns a hash of the indexes and terms of the entries applied so far, combined over all groups in creation
+     * order.
+     */
     public long digest() {
         long digest = 0;
         for (SimGroup group : groups) {

@@ -4,8 +4,8 @@ import org.jspecify.annotations.Nullable;
 import wavetank.sim.net.Link;
 
 /**
- * One group's channel from one server to another. It caches everything needed to send a message, and outlives the
- * members at its ends.
+ * One Raft group's channel from one server to another. It caches everything needed to send a message, and remains valid
+ * when the members on those servers stop or restart.
  */
 final class PeerChannel {
     final SimGroup group;

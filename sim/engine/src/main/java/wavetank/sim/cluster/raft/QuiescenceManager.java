@@ -8,15 +8,16 @@ import wavetank.sim.net.Link;
 import wavetank.sim.net.LinkMatrix;
 
 /**
- * Skips the heartbeats of idle groups (see {@link Quiescence}).
+ * Skips the heartbeats of idle groups (see {@link Quiescence}). A group whose heartbeats are being skipped is called
+ * quiesced.
  *
- * <p>A group is quiesced when a heartbeat is due. From then on it has no timer and no messages in flight, and costs
- * nothing. All delays and timeouts are functions of time, so the effects of the skipped heartbeats and responses are
- * computed on demand.
+ * <p>An idle group is quiesced at the moment when a heartbeat is due. From then on it has no timer and no messages in
+ * flight, and uses no CPU time. All delays and timeouts are functions of time, so the effects of the skipped heartbeats
+ * and responses are computed on demand.
  *
- * <p>Before anything affects the group, {@link #unquiesce} restores its members and reschedules the in-flight messages
- * in the positions they would have had. Each heartbeat is acknowledged before the next is sent, so only the last two
- * matter.
+ * <p>Before anything affects the group, {@link #unquiesce} restores its members and schedules the messages that would
+ * be in flight, in the same event order as without skipping. Each heartbeat is acknowledged before the next is sent, so
+ * only the last two heartbeats determine the restored state.
  */
 public final class QuiescenceManager {
     private final MultiRaftRuntime runtime;
@@ -131,8 +132,8 @@ public final class QuiescenceManager {
     }
 
     /**
-     * Returns whether the follower is idle and its previous heartbeat round was an ordinary one, whose times can be
-     * recomputed rather than stored.
+     * Returns whether the follower is idle and the previous heartbeat and its response arrived at the times that the
+     * latency model predicts, so that those times can be recomputed rather than stored.
      */
     private boolean isFollowerInSync(SimGroup group, GroupMember leader, GroupMember member, long maxHeartbeatDelay) {
         long receivedAt =
@@ -192,8 +193,8 @@ public final class QuiescenceManager {
     }
 
     /**
-     * Handles a stale timer of a quiesced group. If it coincides with a heartbeat, the group is unquiesced and the
-     * timer becomes current.
+     * Handles a timer that was scheduled before the group was quiesced. If it fires exactly when a heartbeat is due,
+     * the group is unquiesced, so that the timer can serve as the heartbeat timer.
      */
     void onTimer(SimGroup group, long time) {
         if (group.quiescedLeader != null && (time - group.quiescedAt) % heartbeatInterval == 0) {
@@ -239,7 +240,10 @@ public final class QuiescenceManager {
                         group, follower, leader, arrivalTime(group, leader, follower, heartbeatAt - heartbeatInterval));
     }
 
-    /** Returns when the last heartbeat was sent. Its timer counts as scheduled at the previous heartbeat. */
+    /**
+     * Returns when the last heartbeat was sent. For ordering among simultaneous events, each heartbeat timer is treated
+     * as if it had been scheduled when the previous heartbeat was sent.
+     */
     long lastHeartbeatSentAt(SimGroup group) {
         long heartbeatAt = loop.now() - (loop.now() - group.quiescedAt) % heartbeatInterval;
         boolean alreadySent =

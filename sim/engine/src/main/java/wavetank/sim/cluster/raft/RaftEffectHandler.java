@@ -22,7 +22,7 @@ final class RaftEffectHandler implements RaftEffects {
     private final CrashPoints crashPoints;
     private GroupMember member;
 
-    /** Member and time of the last per-write log sync. */
+    /** The member and time of the last call to {@link #syncOncePerStep} that performed a sync. */
     private @Nullable GroupMember lastSyncMember;
 
     private long lastSyncAt;
@@ -210,7 +210,10 @@ final class RaftEffectHandler implements RaftEffects {
         }
     }
 
-    /** With {@code sync_interval: always}, a response waits for a sync. All writes of one step share that sync. */
+    /**
+     * Syncs the log, as {@code sync_interval: always} requires before a response is sent. Consecutive writes by one
+     * member at the same virtual time share one sync.
+     */
     private void syncOncePerStep() {
         if (lastSyncMember != member || lastSyncAt != loop.now()) {
             lastSyncMember = member;

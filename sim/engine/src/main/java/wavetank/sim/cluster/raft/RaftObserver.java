@@ -18,7 +18,7 @@ public interface RaftObserver extends HostObserver {
 
     /**
      * Returns whether {@link #onRaftMessage} and {@link #afterStep} must also be called for the heartbeats of idle
-     * groups. If not, those groups may be quiesced.
+     * groups. If not, the simulator may skip those heartbeats.
      */
     default boolean observesHeartbeats() {
         return true;

@@ -3,10 +3,11 @@ package wavetank.sim.cluster.raft;
 import java.util.Arrays;
 
 /**
- * FIFO queue of a Raft node's notifications for its state machine.
+ * FIFO queue of a Raft node's notifications (signals) for its state machine.
  *
- * <p>To avoid allocation, each signal is two numbers: its kind and value, and the commit index at which it was raised.
- * Entries up to that index are applied first, because NATS has a single apply queue.
+ * <p>To avoid allocation, each signal is stored as two numbers. One packs its kind and value, and the other is the
+ * commit index at the time it was raised. Entries up to that index are applied before the signal is delivered, because
+ * NATS has a single apply queue.
  */
 final class SignalQueue {
     static final int BECAME_FOLLOWER = 0;

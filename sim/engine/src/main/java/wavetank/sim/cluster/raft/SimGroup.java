@@ -13,14 +13,17 @@ import wavetank.sim.net.LinkMatrix;
 /**
  * Simulator state of one Raft group: its members, their storage, the channels between them, and one pending timer.
  *
- * <p>Every server that has ever hosted the group has a slot. Slots, and therefore all iterations over members, are in
- * server order.
+ * <p>Every server that has ever hosted the group has a slot, which is its position in this class's arrays. Slots, and
+ * therefore all iterations over members, are in server order.
+ *
+ * <p>An idle group can be quiesced, which means that its heartbeats are skipped rather than simulated (see
+ * {@link QuiescenceManager}).
  */
 public final class SimGroup {
     private static final PeerChannel[] NO_CHANNELS = {};
     private static final @Nullable RaftStorage[] NO_STORAGES = {};
 
-    /** Unique number of the group; an input to its random draws. */
+    /** Unique number of the group. It is an input to the random values generated for the group. */
     public final int id;
 
     public final String name;
@@ -34,7 +37,10 @@ public final class SimGroup {
     /** Running member by slot, or null. */
     private @Nullable GroupMember[] members = {};
 
-    /** Persisted state by slot, or null. While the group is quiesced, running members hold their own. */
+    /**
+     * Persisted state by slot, or null. While the group is quiesced, the state of each running member is kept by that
+     * member instead of here.
+     */
     private @Nullable RaftStorage[] storages = NO_STORAGES;
 
     /** Channels ordered by sender slot, then receiver slot. Empty while the group is quiesced. */
@@ -53,10 +59,10 @@ public final class SimGroup {
     /** Time of the first skipped heartbeat. */
     long quiescedAt;
 
-    /** Upper bound in µs for all followers to respond to a heartbeat. */
+    /** Upper bound in µs on the time from sending a heartbeat until the leader has received all responses. */
     long quiescedRoundTrip;
 
-    /** Digest of the group's state changes. Heartbeats do not affect it. */
+    /** Running hash of the group's state changes. Heartbeats do not affect it. */
     public long digest;
 
     SimGroup(int id, String name, RandomSource random) {
@@ -245,7 +251,7 @@ public final class SimGroup {
 
     // ---- timers
 
-    /** Returns the earliest deadline among the members that can act. */
+    /** Returns the earliest deadline among the members that are running and not paused. */
     long earliestDeadline() {
         long earliest = NEVER;
         for (GroupMember member : members) {

@@ -116,7 +116,10 @@ public final class ServerTransport {
         return current != null && current.shouldDrop(kind, from, to);
     }
 
-    /** Returns whether the server is in the step in which it crashes, so that its messages are dropped. */
+    /**
+     * Returns whether the server will crash before it finishes handling the current event, in which case its outgoing
+     * messages are dropped.
+     */
     public boolean isCrashing(int server) {
         return runtime.crashPoints().isCrashing(server);
     }
@@ -143,9 +146,9 @@ public final class ServerTransport {
     }
 
     /**
-     * Sends an interest update with the link's minimum latency. On real servers, a subscription made just before a
-     * request reaches every server before any of them responds. If the update had a random latency, about one response
-     * in fifty would be sent before it arrived, and be lost.
+     * Sends a subscription interest update with the link's minimum latency. On real servers, a subscription made just
+     * before a request reaches every server before any of them responds. With a random latency, about one response in
+     * fifty would be sent before the update arrived and would therefore be lost.
      */
     public void sendInterestUpdate(int from, int to, Runnable delivery) {
         send(from, to, 0, SMALL_MESSAGE_BYTES, true, delivery);

@@ -8,8 +8,8 @@ import wavetank.sim.natscli.format.Humanize;
 import wavetank.sim.natscli.format.ReportContext;
 
 /**
- * Output of {@code account info}: the user, the connection and the account's JetStream usage. Every style uses the
- * natscli v0.4.0 layout.
+ * Output of {@code account info}: the user, the connection and the account's JetStream usage. The natscli v0.4.0 layout
+ * is used regardless of the {@link CliStyle}.
  */
 public final class AccountInfoReport {
     /**
@@ -62,7 +62,7 @@ public final class AccountInfoReport {
     }
 
     /**
-     * Renders the report for when the JetStream request failed.
+     * Renders the report without the JetStream section, after the JetStream request has failed.
      *
      * @param reason the sentence that explains the failure
      */

@@ -76,7 +76,7 @@ public final class CliCommand<A> {
         return this;
     }
 
-    /** Sets the text that the help shows between the summary and the tables. */
+    /** Sets the text that the help page shows between the summary and the lists of arguments, subcommands and flags. */
     public CliCommand<A> longHelp(String text) {
         longHelp = text;
         return this;

@@ -77,7 +77,7 @@ public record CliFlag(
         return new CliFlag(name, help, type, shortName, placeholder, defaults, envVar, choices, true, hidden);
     }
 
-    /** Returns a copy that the help omits. */
+    /** Returns a copy of this flag that help pages do not list. */
     public CliFlag asHidden() {
         return new CliFlag(name, help, type, shortName, placeholder, defaults, envVar, choices, repeatable, true);
     }

@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
 import wavetank.sim.gocompat.GoStrconv;
 
 /**
- * Command line parser compatible with fisk, the real CLI's argument parser. It checks in the same order, so it reports
- * the same error when there are several: environment variables, {@code --version}, syntax, {@code --help}, values, then
- * missing flags and arguments.
+ * Command line parser compatible with fisk, the real CLI's argument parser. It runs its checks in the same order as
+ * fisk, so both report the same error when there are several. The order is: environment variables, {@code --version},
+ * syntax, {@code --help}, values, then missing flags and arguments.
  *
  * @param <A> type of the action that runs a command
  */

@@ -5,11 +5,14 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Text formatter that matches Go's {@code go/doc/comment}. It wraps paragraphs to minimize raggedness, prefers breaks
- * after punctuation, and keeps indented lines as code.
+ * Text formatter that matches Go's {@code go/doc/comment}. It wraps paragraphs into lines of nearly equal length,
+ * prefers line breaks after punctuation, and treats indented lines as code, which is not wrapped.
  */
 final class GoDocFormatter {
-    /** Cost of a break that does not follow punctuation, equal to that of eight unused columns. */
+    /**
+     * Cost of a line break that does not follow punctuation. Unused columns cost their count squared, so this equals
+     * eight unused columns.
+     */
     private static final long BREAK_PENALTY = 64;
 
     /**

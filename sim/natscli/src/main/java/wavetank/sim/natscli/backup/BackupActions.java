@@ -26,6 +26,8 @@ final class BackupActions {
     /**
      * Options of one backup.
      *
+     * @param consumers whether to include the stream's consumers
+     * @param checkMessages whether the server verifies the message checksums first
      * @param chunkSize chunk size in bytes
      * @param windowSize flow control window in bytes; 0 for the server's default
      */

@@ -125,7 +125,7 @@ final class AssetChecks {
         }
     }
 
-    /** Checks the message count against lower bounds. */
+    /** Checks the message count. The thresholds are lower bounds: a count at or below a threshold is reported. */
     private static void checkMessageCount(CheckResult result, long warning, long critical, StreamInfo info) {
         long messages = info.state().messages();
         if (warning <= 0 && critical <= 0) {
@@ -285,7 +285,10 @@ final class AssetChecks {
         FAILED
     }
 
-    /** Returns one state for the whole stream, or one for each unhealthy replica. */
+    /**
+     * Returns one state for each unhealthy replica. Returns a single state if the stream is healthy or if the problem
+     * affects the stream as a whole.
+     */
     private static List<ReplicaHealth> classifyStream(StreamInfo stream, long lagThreshold, double maxInactiveSeconds) {
         ClusterInfo cluster = stream.cluster();
         if (stream.config().numReplicas() == 1) {

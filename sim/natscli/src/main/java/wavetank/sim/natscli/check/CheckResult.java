@@ -12,8 +12,8 @@ import wavetank.sim.natscli.format.ReportContext;
 import wavetank.sim.natscli.format.TextTable;
 
 /**
- * The findings and metrics of a {@code server check}, and their output formats. Every style uses the natscli v0.4.0
- * layout.
+ * The status messages and metrics of a {@code server check}, and their output formats. The natscli v0.4.0 layout is
+ * used regardless of the selected CLI output style.
  */
 final class CheckResult {
     private static final int MIN_PLAIN_EXPONENT = -4;
@@ -58,7 +58,7 @@ final class CheckResult {
         metric(metric, value, 0L, 0L, unit, help);
     }
 
-    /** Adds an integer metric. A threshold of 0 is omitted. */
+    /** Adds an integer metric. A threshold of 0 means that there is none. */
     void metric(String metric, long value, long warning, long critical, String unit, String help) {
         metric(metric, (double) value, (double) warning, (double) critical, unit, help);
     }

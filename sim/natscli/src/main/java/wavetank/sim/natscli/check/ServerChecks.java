@@ -20,7 +20,10 @@ import wavetank.sim.natscli.format.CliStyle;
 import wavetank.sim.natscli.format.Humanize;
 import wavetank.sim.natscli.pubsub.PublishAction;
 
-/** The {@code server check} commands for the connection, a service, the meta group, the account and a server. */
+/**
+ * The {@code server check} commands for the connection, a request-reply service, the meta group, the account's
+ * JetStream usage and a single server.
+ */
 final class ServerChecks {
     private static final long SECOND_MICROS = 1_000_000;
     private static final long NANOS_PER_MICRO = 1_000;
@@ -208,7 +211,10 @@ final class ServerChecks {
         });
     }
 
-    /** Checks the usage of one account limit. Thresholds are percentages; -1 disables them. */
+    /**
+     * Checks the account's usage of one resource against its limit. The thresholds are percentages of the limit;
+     * setting either to -1 disables both.
+     */
     private static void checkUsage(
             CheckResult result, ParsedArgs args, String item, String flag, String unit, long limit, long used) {
         long warning = args.number(flag + "-warn");
@@ -306,8 +312,9 @@ final class ServerChecks {
     }
 
     /**
-     * A server load figure with warning and critical thresholds.
+     * A server load metric with warning and critical thresholds.
      *
+     * @param flag start of the names of the threshold flags, such as {@code cpu} for {@code --cpu-warn}
      * @param invertible whether a critical threshold below the warning threshold turns both into lower bounds
      */
     private record LoadMetric(String name, String flag, double value, boolean invertible) {

@@ -107,8 +107,8 @@ public interface CliConnection {
     Runnable subscribe(String subject, String queue, Consumer<Message> listener);
 
     /**
-     * Keeps the subscriptions active until the user interrupts the command. If the caller drives the simulation, this
-     * method returns immediately and the listeners keep running in the background.
+     * Keeps the subscriptions active until the user interrupts the command. If the program that started the command
+     * advances virtual time itself, this method returns immediately and the listeners keep running in the background.
      *
      * @param onDisconnect called when the connection is lost; the client then reconnects
      * @param onReconnect called after the client has reconnected and resubscribed

@@ -239,7 +239,7 @@ public final class CliSession {
 
     // ---- input
 
-    /** Returns whether prompts can be answered. */
+    /** Returns whether the user can respond to prompts. */
     public boolean isInteractive() {
         return io.prompter().isInteractive();
     }
@@ -294,7 +294,7 @@ public final class CliSession {
         }
     }
 
-    /** Fails if the session is not interactive. The 2021 versions skip this check and prompt anyway. */
+    /** Fails if the session is not interactive. The CLI versions from 2021 skip this check and prompt anyway. */
     public void requireInteractive() throws CommandException {
         if (!isInteractive() && !is2021Cli()) {
             throw CommandException.of(NO_TERMINAL);

@@ -70,7 +70,7 @@ public final class JsmClient {
         return subjects;
     }
 
-    /** Returns the sequences of the stream's interior deletes. */
+    /** Returns the sequence numbers of the deleted messages that lie between the stream's first and last message. */
     public List<Long> deletedMessages(String name) throws CommandException {
         return toStreamInfo(call("STREAM.INFO." + name, new ApiRequest.StreamDetails(0, true, "")))
                 .state()

@@ -38,7 +38,7 @@ public final class NatsGoClient {
         this.api = api;
     }
 
-    /** Sends an API request and ignores the response. */
+    /** Sends an API request without waiting for the response. */
     public void sendWithoutWaiting(String endpoint, Payload body) {
         session.requireConnection().publish(api.apiSubject(endpoint), session.newInbox(), Headers.NONE, body);
     }

@@ -12,8 +12,9 @@ import wavetank.sim.natscli.client.JsmClient;
 import wavetank.sim.natscli.format.CliStyle;
 
 /**
- * Resolver of the stream or consumer that a command acts on (natscli {@code selectStream}, {@code selectConsumer}). It
- * first requests the named asset. If that fails for any reason, it lists the names and prompts the user to choose.
+ * Selects the asset (stream or consumer) that a command acts on (natscli {@code selectStream}, {@code selectConsumer}).
+ * It first requests information about the named asset. If that fails for any reason, it lists the names and prompts the
+ * user to choose.
  */
 public final class AssetSelector {
     /** A stream name, and the stream's information if it was fetched during selection. */
@@ -72,7 +73,7 @@ public final class AssetSelector {
         }
     }
 
-    /** Requests the consumer if both names are set. Returns empty otherwise, and on any error. */
+    /** Returns the consumer's information, or empty if either name is empty or the request fails. */
     public Optional<ConsumerInfo> findConsumer(String stream, String consumer) {
         if (stream.isEmpty() || consumer.isEmpty()) {
             return Optional.empty();

@@ -195,8 +195,8 @@ public final class ExpressionBindings {
             .field("Last", s -> nullIfZero(s.lastActive()));
 
     /**
-     * The consumer information. Unlike for streams, its map keys are the lowercase Go field names instead of the JSON
-     * names.
+     * The schema of the consumer information. Its map keys are the lowercase Go field names, whereas the stream schema
+     * uses the JSON names.
      */
     private static final StructSchema<ConsumerInfo> CONSUMER = new StructSchema<ConsumerInfo>("api.ConsumerInfo")
             .field("Stream", ConsumerInfo::streamName)

@@ -14,12 +14,13 @@ import wavetank.sim.natscli.client.CliSession;
 import wavetank.sim.natscli.client.CommandException;
 
 /**
- * Balancer that requests leader step-downs until all servers of a cluster lead about the same number of entities
- * (streams or consumers), like the jsm.go balancer.
+ * Requests leader step-downs until all servers of a cluster lead about the same number of entities (streams or
+ * consumers), like the jsm.go balancer.
  *
- * <p>The real CLI picks the next entity and its new leader at random. This class takes entities in the session's
- * tie-break order (alphabetical by default) and moves each leadership to the replica that leads the fewest. A
- * leaderless entity contributes only its replicas to the set of servers.
+ * <p>The real CLI picks the next entity and its new leader at random. This class takes entities in the order of
+ * {@link CliSession#inTieBreakOrder} (alphabetical by default) and transfers leadership to the replica whose server
+ * leads the fewest entities. An entity without a leader is not balanced, but the servers that host its replicas are
+ * still counted.
  */
 public final class LeaderBalancer {
     private static final int ROUNDS = 5;
@@ -139,8 +140,9 @@ public final class LeaderBalancer {
     }
 
     /**
-     * Moves leaders off the server until it is down to its share, and returns how many moved. Stops at the first entity
-     * without an eligible target, which still reduces the server's surplus.
+     * Transfers leadership away from the server until it leads no more than its fair share, and returns the number of
+     * transfers. Stops at the first entity that has no eligible target; the server's surplus is decremented for that
+     * entity too.
      */
     private int moveLeadersFrom(Server server, List<Server> servers, String cluster) throws CommandException {
         session.log("Rebalancing server '" + server.name + "' with offset of " + server.leaderSurplus);
@@ -162,7 +164,9 @@ public final class LeaderBalancer {
         return moved;
     }
 
-    /** Returns the entity's replicas that lead less than their share, least loaded first. */
+    /**
+     * Returns the servers that host a replica of the entity and lead less than their fair share, least loaded first.
+     */
     private static List<Server> eligibleTargets(Entity entity, List<Server> servers) {
         List<String> peers =
                 entity.cluster().replicas().stream().map(PeerInfo::name).toList();

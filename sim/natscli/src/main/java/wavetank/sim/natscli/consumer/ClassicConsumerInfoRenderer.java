@@ -13,7 +13,7 @@ import wavetank.sim.natscli.format.Humanize;
 import wavetank.sim.natscli.format.ReplicaFormatter;
 import wavetank.sim.natscli.format.ReportContext;
 
-/** Renderer of consumer information in the layouts of natscli 0.0.23 and v0.0.35. */
+/** Renders consumer information in the layouts of natscli 0.0.23 and v0.0.35. */
 final class ClassicConsumerInfoRenderer {
     private static final int CONFIG_LABEL_WIDTH = 20;
     private static final int STATE_LABEL_WIDTH = 25;

@@ -26,9 +26,9 @@ import wavetank.sim.natscli.format.CliStyle;
 import wavetank.sim.natscli.prompt.Prompter;
 
 /**
- * Builder of a new consumer's configuration from flags, {@code --defaults} and prompts, in the order of natscli
+ * Builds a new consumer's configuration from flags, {@code --defaults} and prompts, in the same order as natscli
  * {@code prepareConfig}. The {@code classic} style uses the prompts of natscli 0.0.22; all other styles use those of
- * v0.4.0.
+ * v0.4.0, except that {@link CliStyle#CLASSIC_UTF8} keeps the older wording of three prompts.
  */
 final class ConsumerConfigWizard {
     private static final String UNSET_GROUP = "_unset_";

@@ -19,7 +19,7 @@ import wavetank.sim.natscli.common.MetadataFlags;
 import wavetank.sim.natscli.format.Humanize;
 
 /**
- * Implementation of {@code consumer edit}: builds the new configuration, prints the diff, asks for confirmation and
+ * Implementation of {@code consumer edit}: builds the new configuration, prints the diff, prompts for confirmation and
  * sends the update.
  */
 final class ConsumerEditAction {

@@ -116,8 +116,8 @@ public final class ConsumerReport {
     }
 
     /**
-     * Formats the pending count and its share of the stream: {@code 1,381 / 99%}. The ASCII styles do not cap the share
-     * at 100.
+     * Formats the pending count and its percentage of the stream's messages: {@code 1,381 / 99%}. The ASCII styles do
+     * not cap the percentage at 100.
      */
     private Object unprocessedCell(ConsumerInfo consumer) {
         long pending = consumer.numPending();

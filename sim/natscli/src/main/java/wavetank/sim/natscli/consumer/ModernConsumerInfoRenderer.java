@@ -20,7 +20,7 @@ import wavetank.sim.natscli.format.ReplicaFormatter;
 import wavetank.sim.natscli.format.ReportContext;
 import wavetank.sim.natscli.stream.ModernStreamInfoRenderer;
 
-/** Renderer of consumer information in the layout of natscli v0.4.0 ({@code showInfo}). */
+/** Renders consumer information in the layout of natscli v0.4.0 ({@code showInfo}). */
 final class ModernConsumerInfoRenderer {
     private final ConsumerInfo info;
     private final ConsumerConfig config;

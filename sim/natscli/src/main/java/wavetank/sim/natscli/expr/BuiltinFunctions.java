@@ -23,7 +23,7 @@ final class BuiltinFunctions {
 
     private static final int VARIADIC = -1;
 
-    /** Argument counts of the other functions. */
+    /** The number of arguments of each function that is not in {@link #HIGHER_ORDER}. */
     private static final Map<String, Integer> ARITIES = Map.ofEntries(
             Map.entry("abs", 1),
             Map.entry("date", 1),

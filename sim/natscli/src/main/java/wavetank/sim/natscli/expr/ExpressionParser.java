@@ -382,6 +382,7 @@ final class ExpressionParser {
         Object run() throws EvaluationException;
     }
 
+    /** Runs an operation and reports any evaluation error at the token's position in the source. */
     private Object evaluateAt(ExpressionToken token, Operation operation) {
         try {
             return operation.run();

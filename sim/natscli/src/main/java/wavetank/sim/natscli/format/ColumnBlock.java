@@ -58,7 +58,8 @@ public final class ColumnBlock {
     }
 
     /**
-     * Adds a blank line unless the block is empty. A following section title adds no second one, except in Markdown.
+     * Adds a blank line unless the block is empty. If a section title follows, it does not add its own blank line,
+     * except in Markdown.
      */
     public ColumnBlock blankLine() {
         return items.isEmpty() ? this : line("");

@@ -18,7 +18,10 @@ import wavetank.core.kernel.DurationStrings;
  * {@code HumanizeDuration}; go-humanize {@code Comma} and {@code IBytes}). Durations are in nanoseconds.
  */
 public final class Humanize {
-    /** The duration printed as "never": Go's maximum duration, at which differences from the zero time saturate. */
+    /**
+     * The duration that is printed as "never". It is Go's maximum duration, which Go returns for the time elapsed since
+     * an unset (zero) timestamp.
+     */
     public static final long NEVER = Long.MAX_VALUE;
 
     private static final long NANOS_PER_MICRO = 1_000;
@@ -145,8 +148,8 @@ public final class Humanize {
     }
 
     /**
-     * Returns the nanoseconds between two times. As in Go, the result saturates at {@link #NEVER} for the zero time and
-     * beyond 292 years.
+     * Returns the nanoseconds between two times. As in Go, the result is {@link #NEVER} if {@code from} is an unset
+     * (zero) timestamp or the difference exceeds about 292 years.
      */
     public static long nanosBetween(Instant from, Instant now) {
         if (ApiTime.isZero(from)) {

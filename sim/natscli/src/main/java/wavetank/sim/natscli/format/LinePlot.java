@@ -8,7 +8,7 @@ public final class LinePlot {
     /**
      * The dimensions of a chart.
      *
-     * @param offset columns up to and including the axis, if the labels fit
+     * @param offset width of the left margin in columns, including the axis; longer labels widen the margin
      * @param label formats an axis value
      */
     public record Layout(int width, int height, int offset, DoubleFunction<String> label) {}
@@ -96,8 +96,8 @@ public final class LinePlot {
     }
 
     /**
-     * Draws the axis labels and returns their width. If all samples are equal, every label shows that value, and the
-     * higher the value, the fewer rows get a label.
+     * Draws the axis labels and returns their width. If all samples are equal, every label shows that value, and only
+     * the top {@code height - value + 1} rows get a label.
      */
     private int drawLabels(String[][] cells) {
         int offset = layout.offset();

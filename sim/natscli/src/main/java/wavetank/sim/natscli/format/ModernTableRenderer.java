@@ -71,7 +71,7 @@ final class ModernTableRenderer {
         return out.toString();
     }
 
-    /** Appends the data rows, dropping a separator after the last one. */
+    /** Appends the data rows and separators. A separator that follows the last data row is omitted. */
     private void appendRows() {
         boolean separatorPending = false;
         for (Row row : table.rows()) {

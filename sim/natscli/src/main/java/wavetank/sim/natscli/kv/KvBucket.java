@@ -44,7 +44,10 @@ public final class KvBucket {
     private static final Map<String, Operation> OPERATIONS =
             Map.of("DEL", Operation.DELETE, "PURGE", Operation.PURGE, "", Operation.PUT);
 
-    /** Operation implied by each {@code Nats-Marker-Reason} of a marker that the server wrote. */
+    /**
+     * The operation that a server-written delete marker stands for, by the value of its {@code Nats-Marker-Reason}
+     * header.
+     */
     private static final Map<String, Operation> MARKER_OPERATIONS =
             Map.of("MaxAge", Operation.PURGE, "Purge", Operation.PURGE, "Remove", Operation.DELETE);
 

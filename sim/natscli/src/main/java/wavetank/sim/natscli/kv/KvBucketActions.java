@@ -31,8 +31,8 @@ public final class KvBucketActions {
         Optional<ApiError> error = natsGo.createStream(config);
         if (error.isPresent()) {
             if (error.get().errCode() == STREAM_NAME_IN_USE) {
-                // Like nats.go, fetch the existing stream. nats.go does so to see whether it differs only in the
-                // defaults of older library versions; here the response is unused.
+                // Send the same stream info request as nats.go, which checks whether the existing stream differs only
+                // in settings that older library versions defaulted differently. The response is not used here.
                 natsGo.streamInfo(config.name());
             }
             throw createError(name, error.get());
@@ -50,7 +50,7 @@ public final class KvBucketActions {
                 + CommandException.fromClientLibrary(nameInUse).message());
     }
 
-    /** Requests the account information as many times as nats.go does. */
+    /** Requests the account information as nats.go does: once, and a second time if the bucket uses per-key TTLs. */
     private static void requestAccountInfo(NatsGoClient natsGo, StreamConfig config) throws CommandException {
         natsGo.requestAccountInfo();
         if (KvBucketFlags.usesPerKeyTtl(config)) {
@@ -143,7 +143,9 @@ public final class KvBucketActions {
         return 0;
     }
 
-    /** Asks for confirmation unless {@code --force} is set, and prints {@code declinedMessage} if the user declines. */
+    /**
+     * Prompts for confirmation unless {@code --force} is set, and prints {@code declinedMessage} if the user declines.
+     */
     public static boolean confirmUnlessForced(CliSession session, String question, String declinedMessage)
             throws CommandException {
         boolean confirmed = session.args().isTrue("force") || session.confirm(question, false);

@@ -3,7 +3,7 @@ package wavetank.sim.natscli.prompt;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Source of the user's answers to a command's prompts. */
+/** Displays a command's prompts and reads the user's responses. */
 public interface Prompter {
     /**
      * A prompt for one line of text.
@@ -38,7 +38,7 @@ public interface Prompter {
     }
 
     /**
-     * Thrown when a prompt ends without an answer. The message is that of the real CLI, for example {@code interrupt}.
+     * Thrown when a prompt ends without a response. The message is that of the real CLI, for example {@code interrupt}.
      */
     final class AbortedException extends Exception {
         public AbortedException(String message) {
@@ -46,7 +46,10 @@ public interface Prompter {
         }
     }
 
-    /** Returns whether prompts can be answered. If not, commands that need input fail with the real CLI's message. */
+    /**
+     * Returns whether the user can respond to prompts. If not, commands that need input fail with the real CLI's
+     * message.
+     */
     boolean isInteractive();
 
     /** Sets the theme of later prompts. Prompters without color output ignore it. */

@@ -30,7 +30,7 @@ final class CliSubscription {
     private final SubjectReport subjects = new SubjectReport();
     private final List<String> ignoredSubjects = new ArrayList<>();
 
-    /** Requests that await a response for {@code --match-replies}, by reply subject. */
+    /** With {@code --match-replies}, the received requests whose response has not arrived yet, by reply subject. */
     private final Map<String, CliConnection.Message> pendingRequests = new LinkedHashMap<>();
 
     private final List<Runnable> cleanups = new ArrayList<>();

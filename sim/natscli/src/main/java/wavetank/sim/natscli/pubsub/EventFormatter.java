@@ -9,8 +9,8 @@ import wavetank.sim.natscli.format.FixedLabelBlock;
 import wavetank.sim.natscli.format.Humanize;
 
 /**
- * Output of {@code events}: either one line, or a block that starts with a blank line. Times are always UTC. The caller
- * appends the final newline.
+ * Formats an event for {@code nats events}, either as one line or as a block that starts with a blank line. Times are
+ * always UTC. The caller appends the final newline.
  */
 final class EventFormatter {
     private static final DateTimeFormatter TIME =

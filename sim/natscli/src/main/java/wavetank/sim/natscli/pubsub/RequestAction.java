@@ -52,7 +52,10 @@ final class RequestAction {
         }
     }
 
-    /** Sends one request. Returns false if there are no responders; a timeout is not reported. */
+    /**
+     * Sends one request and prints its responses. Returns false if there are no responders. A timeout prints nothing
+     * and returns true.
+     */
     private boolean send(String text, int messageNumber) throws CommandException {
         String subject = MessageTemplates.expandOrKeep(session, "subject", args.argument("subject"), messageNumber);
         Payload body = Payload.of(MessageTemplates.expandOrKeep(session, "body", text, messageNumber));

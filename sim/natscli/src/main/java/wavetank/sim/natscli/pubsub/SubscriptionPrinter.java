@@ -126,7 +126,8 @@ final class SubscriptionPrinter {
     }
 
     /**
-     * Formats the timestamp suffix.
+     * Returns the time that follows the message number with {@code --timestamp} or {@code --delta-time}, or an empty
+     * string without these flags.
      *
      * @param since reference time for {@code --delta-time}
      */

@@ -47,7 +47,7 @@ public final class ConnectionReportActions {
                             .toList();
             return printConnections(session, requireNonEmpty(session, selected));
         } catch (ExpressionException e) {
-            // The real CLI repeats the message.
+            // The real CLI also prints the error message twice.
             throw CommandException.of("Invalid expression: " + e.getMessage() + ": " + e.getMessage());
         }
     }

@@ -39,10 +39,10 @@ public final class JetStreamReport {
      *
      * @param account account whose usage is shown; empty for the server totals
      * @param compact whether to strip the common suffix of the server names
-     * @param leaders whether to append the leader reports (modern style only)
+     * @param leaders whether to append the leader reports ({@link CliStyle#MODERN} only)
      * @param reverse whether to reverse the order ({@code -R})
-     * @param filtered whether {@code --host}, {@code --cluster} or {@code --tags} is set, which omits the meta
-     *     group
+     * @param filtered whether {@code --host}, {@code --cluster} or {@code --tags} is set; if so, the meta group
+     *     table is omitted
      */
     public record Options(
             String account, Sort sort, boolean compact, boolean leaders, boolean reverse, boolean filtered) {
@@ -123,11 +123,11 @@ public final class JetStreamReport {
     }
 
     /**
-     * Renders the command's output. A blank line follows the summary, except in the {@code docs} style; none follows
-     * the meta group table.
+     * Renders the command's output. A blank line follows the summary, except in {@link CliStyle#DOCS}. No blank line
+     * follows the meta group table.
      *
-     * @param replies the responses in arrival order, which is the row order in the {@code docs} style and the order
-     *     within a cluster in the classic styles
+     * @param replies the responses in arrival order. With the default sort key, {@link CliStyle#DOCS} keeps this
+     *     order, and the classic styles use it to order the servers within a cluster.
      * @throws IllegalArgumentException if there are no responses
      */
     public static String render(List<ApiResponse.Jsz> replies, Options options, ReportContext context) {
@@ -218,8 +218,8 @@ public final class JetStreamReport {
     }
 
     /**
-     * Returns the ascending order. natscli 0.0.23 inverts the reverse flag, so the caller reverses this order by
-     * default in the {@code classic} style.
+     * Returns a comparator that sorts in ascending order. The caller reverses the result by default in
+     * {@link CliStyle#CLASSIC}, because natscli 0.0.23 inverts the reverse flag.
      */
     private Comparator<ServerRow> comparator() {
         return switch (options.sort()) {
@@ -352,7 +352,9 @@ public final class JetStreamReport {
         return String.join("\n", style.isModern() ? tables : tables.subList(0, 1));
     }
 
-    /** Returns the warning about a missing meta leader. The older styles print none. */
+    /**
+     * Returns the warning about a missing meta leader, or an empty string in styles other than {@link CliStyle#MODERN}.
+     */
     private String noLeaderWarning(int metaGroupSize, int responderCount) {
         if (!style.isModern()) {
             return "";
@@ -362,7 +364,10 @@ public final class JetStreamReport {
                 + " up nodes.\n";
     }
 
-    /** Renders the stream and consumer leader reports. A server that leads any asset appears in both. */
+    /**
+     * Renders the stream and consumer leader reports. A server that leads at least one stream or consumer appears in
+     * both.
+     */
     private String renderLeaderReports(List<ServerRow> servers) {
         LeaderReport streams = new LeaderReport("Stream Leaders");
         LeaderReport consumers = new LeaderReport("Consumer Leaders");

@@ -83,7 +83,7 @@ final class MetaClusterActions {
         return UNKNOWN_LEADER;
     }
 
-    /** Logs the step-down request. The {@code docs} style uses the wording shown in the NATS documentation. */
+    /** Logs the step-down request. {@link CliStyle#DOCS} uses the wording shown in the NATS documentation. */
     private static void logStepDownRequest(CliSession session, String leader, int peers) throws CommandException {
         session.log(
                 session.style() == CliStyle.DOCS

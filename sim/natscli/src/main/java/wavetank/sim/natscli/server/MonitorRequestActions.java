@@ -155,8 +155,10 @@ final class MonitorRequestActions {
     }
 
     /**
-     * Sends a monitoring request. Expects one response if the flags name a server, otherwise {@code wait} responses or,
-     * if that is 0, one from each active server.
+     * Sends a monitoring request and collects the responses.
+     *
+     * @param wait number of responses to wait for, or 0 for one from each active server; ignored if the flags
+     *     select a single server
      */
     private static List<CliConnection.Message> requestAll(
             CliSession session, String endpoint, MonitorOptions options, int wait) throws CommandException {

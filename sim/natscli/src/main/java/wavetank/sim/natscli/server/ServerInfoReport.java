@@ -12,7 +12,7 @@ import wavetank.sim.natscli.format.ColumnBlock;
 import wavetank.sim.natscli.format.Humanize;
 import wavetank.sim.natscli.format.ReportContext;
 
-/** Output of {@code server info}. Every style uses the natscli v0.4.0 layout. */
+/** Output of {@code server info}. Uses the natscli v0.4.0 layout regardless of the {@link CliStyle}. */
 final class ServerInfoReport {
     private static final long NANOS_PER_SECOND = 1_000_000_000;
 

@@ -18,8 +18,8 @@ import wavetank.sim.natscli.format.RowSorter;
 import wavetank.sim.natscli.format.TextTable;
 
 /**
- * Output of {@code server report routes} and {@code server report gateways}. A name that repeats the previous row is
- * left blank.
+ * Output of {@code server report routes} and {@code server report gateways}. A name is left blank if it is the same as
+ * in the previous row.
  */
 final class ServerLinkReports {
     /** One server's routes. */

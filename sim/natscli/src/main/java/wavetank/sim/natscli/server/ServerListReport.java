@@ -104,8 +104,9 @@ public final class ServerListReport {
     }
 
     /**
-     * Returns the opposite of the default order. The real CLI sorts this way and then reverses the list, ties included;
-     * only ties in the route count keep their arrival order.
+     * Returns a comparator for the reverse of the default order. Like the real CLI, the constructor sorts with it and
+     * then reverses the list. Servers with equal keys therefore appear in reverse arrival order, except when sorting by
+     * route count, where they keep their arrival order.
      */
     private static Comparator<PingReply> comparator(Sort sort) {
         return switch (sort) {

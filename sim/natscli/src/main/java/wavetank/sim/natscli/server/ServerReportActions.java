@@ -145,8 +145,8 @@ final class ServerReportActions {
     // ---- server ping
 
     /**
-     * Pings all servers. Waits until the timeout if fewer servers respond than expected; without the {@code expect}
-     * argument, the expected number is the count of active servers in the first response.
+     * Pings all servers. Waits until the timeout if fewer servers respond than expected. Without the {@code expect}
+     * argument, it expects the number of active servers that the first response reports.
      */
     static int ping(CliSession session) throws CommandException {
         ParsedArgs args = session.args();

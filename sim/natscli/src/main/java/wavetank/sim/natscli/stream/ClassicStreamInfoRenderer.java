@@ -17,7 +17,7 @@ import wavetank.sim.natscli.format.Humanize;
 import wavetank.sim.natscli.format.ReplicaFormatter;
 import wavetank.sim.natscli.format.ReportContext;
 
-/** Renderer of stream information in the layouts of natscli 0.0.23 and v0.0.35. */
+/** Renders stream information in the layout of natscli 0.0.23 (the ASCII style) or v0.0.35 (the UTF-8 style). */
 final class ClassicStreamInfoRenderer {
     private static final int LABEL_WIDTH = 21;
 
@@ -58,7 +58,7 @@ final class ClassicStreamInfoRenderer {
                 : Humanize.localTime(info.created(), context.zone());
     }
 
-    /** Adds the configuration as the single section of natscli 0.0.23. */
+    /** Adds the configuration in a single section, as natscli 0.0.23 does. */
     private void addAsciiStyleConfig(FixedLabelBlock lines) {
         lines.line("Configuration:").line("");
         lines.rowIfNotEmpty("Description", config.description());

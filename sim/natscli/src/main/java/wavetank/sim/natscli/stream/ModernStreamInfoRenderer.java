@@ -24,7 +24,8 @@ import wavetank.sim.natscli.format.ReplicaFormatter;
 import wavetank.sim.natscli.format.ReportContext;
 
 /**
- * Renderer of stream information in the layout of natscli v0.4.0 ({@code showStreamInfo}, {@code showStreamConfig}).
+ * Renders stream information in the layout of natscli v0.4.0 (its Go functions {@code showStreamInfo} and
+ * {@code showStreamConfig}).
  */
 public final class ModernStreamInfoRenderer {
     private final StreamInfo info;
@@ -269,7 +270,10 @@ public final class ModernStreamInfoRenderer {
         }
     }
 
-    /** Formats one line per alternate, with names and clusters right-aligned. */
+    /**
+     * Formats one line per alternate (a mirror or origin stream that holds the same messages), with names and clusters
+     * right-aligned.
+     */
     static List<String> formatAlternates(List<StreamAlternate> alternates) {
         int nameWidth = 0;
         int clusterWidth = 0;

@@ -47,8 +47,8 @@ public final class StreamClusterActions {
     }
 
     /**
-     * Returns the leader's name. If there is no leader, fails with {@code error}, or returns a placeholder with
-     * {@code --force}.
+     * Returns the leader's name. If there is no leader, returns a placeholder when {@code --force} is set, and
+     * otherwise fails with the message {@code error}.
      */
     public static String leaderOf(CliSession session, ClusterInfo cluster, String error) throws CommandException {
         if (!cluster.leader().isEmpty()) {

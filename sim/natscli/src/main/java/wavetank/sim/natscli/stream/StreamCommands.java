@@ -48,7 +48,8 @@ public final class StreamCommands {
     private StreamCommands() {}
 
     /**
-     * Defines {@code nats stream}. The caller supplies two subcommands because their package depends on this one.
+     * Defines {@code nats stream}. The caller supplies the {@code backup} and {@code restore} subcommands, which avoids
+     * a dependency cycle between their package and this one.
      *
      * @param backup the {@code backup} subcommand
      * @param restore the {@code restore} subcommand

@@ -24,9 +24,9 @@ import wavetank.sim.natscli.format.Humanize;
 import wavetank.sim.natscli.prompt.Prompter;
 
 /**
- * Builder of a new stream's configuration from flags, {@code --defaults} and prompts, in the order of natscli
- * {@code prepareConfig}. The {@code classic} style uses the prompts of natscli 0.0.22; all other styles use those of
- * v0.4.0.
+ * Builds a new stream's configuration from flags, {@code --defaults} and prompts. The prompts appear in the same order
+ * as in natscli's {@code prepareConfig} function. {@link CliStyle#CLASSIC} uses the prompts of natscli 0.0.22; all
+ * other styles use those of v0.4.0.
  */
 final class StreamConfigWizard {
     private static final long TWO_MINUTES_NANOS = 120_000_000_000L;

@@ -19,8 +19,8 @@ import wavetank.sim.natscli.common.MetadataFlags;
 import wavetank.sim.natscli.common.SubjectLists;
 
 /**
- * Implementation of {@code stream edit}: builds the new configuration, prints the diff, asks for confirmation and sends
- * the update.
+ * Implementation of {@code stream edit}: builds the new configuration, prints the diff, prompts for confirmation and
+ * sends the update.
  */
 final class StreamEditAction {
     private StreamEditAction() {}

@@ -40,7 +40,7 @@ final class StreamInfoActions {
     }
 
     /**
-     * Returns the information fetched during selection, or requests it now.
+     * Returns the stream information that {@link AssetSelector} already fetched, or requests it now.
      *
      * @param context prefix for an error message, or empty
      */
@@ -136,7 +136,10 @@ final class StreamInfoActions {
         }
     }
 
-    /** Returns whether the style omits the "was created" line, which the NATS documentation does not show. */
+    /**
+     * Returns whether to omit the "Stream … was created" line. {@link CliStyle#DOCS} omits it, because the NATS
+     * documentation does not show it.
+     */
     static boolean omitsCreatedLine(CliSession session) {
         return session.style() == CliStyle.DOCS;
     }

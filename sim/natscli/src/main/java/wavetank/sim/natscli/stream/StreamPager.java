@@ -32,8 +32,8 @@ final class StreamPager {
     private static final long SECOND_MICROS = 1_000_000;
 
     /**
-     * Maximum wait for the next message of a page. It can be short, because a status message immediately follows the
-     * last one.
+     * Maximum wait for the next message of a page. It can be short, because the server sends a status message as soon
+     * as it has no more messages.
      */
     private static final long NEXT_MESSAGE_TIMEOUT_MICROS = SECOND_MICROS / 10;
 

@@ -79,8 +79,8 @@ public final class StreamReport {
     }
 
     /**
-     * Renders the command's output, starting with the preamble. A blank line follows the last table, except in the
-     * {@code docs} style and after tables of missing streams.
+     * Renders the command's output, starting with the {@link #preamble}. The output ends with a blank line, unless the
+     * style is {@link CliStyle#DOCS} or the last table lists missing or offline streams.
      */
     public static String render(ApiResponse.StreamList list, Options options, ReportContext context) {
         String preamble = preamble(context);
@@ -299,7 +299,7 @@ public final class StreamReport {
         return String.join(", ", filters);
     }
 
-    /** Returns a stream's mirror origin, if any, followed by its sources. */
+    /** Returns the streams that this stream copies from: the stream it mirrors, if any, followed by its sources. */
     static List<StreamSource> origins(StreamInfo stream) {
         List<StreamSource> origins = new ArrayList<>();
         if (stream.config().mirror() != null) {

@@ -20,8 +20,8 @@ import wavetank.sim.natscli.common.NumberPrompts;
 import wavetank.sim.natscli.prompt.Prompter;
 
 /**
- * Prompts for the start position, filters and external origin of a mirror or source (natscli {@code askMirror},
- * {@code askSource}).
+ * Prompts for the settings of a mirror or source: its start position, its filters, and the other domain or account that
+ * it reads from. Corresponds to natscli's {@code askMirror} and {@code askSource} functions.
  */
 final class StreamSourceWizard {
     private static final DateTimeFormatter TIME_FORMAT =

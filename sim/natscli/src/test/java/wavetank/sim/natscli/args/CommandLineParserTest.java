@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Tests command line parsing and error messages against the behavior of fisk v0.8.1. */
+/**
+ * Tests command line parsing and error messages against the behavior of fisk v0.8.1, the argument parser of the real
+ * {@code nats} CLI.
+ */
 class CommandLineParserTest {
     private static final CliCommand<String> PROGRAM = CliCommand.<String>named("tool", "A tool")
             .flags(

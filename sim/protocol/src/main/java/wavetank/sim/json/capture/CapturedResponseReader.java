@@ -14,7 +14,10 @@ import wavetank.sim.gocompat.JsonObject;
 import wavetank.sim.json.ApiJson;
 import wavetank.sim.json.MonitorDataJson;
 
-/** Reader for files of saved responses. A file holds concatenated JSON values (compact or indented) or a JSON array. */
+/**
+ * Reader for files of monitoring and stream info responses captured from NATS servers. A file holds concatenated JSON
+ * values (compact or indented) or a JSON array.
+ */
 public final class CapturedResponseReader {
     private CapturedResponseReader() {}
 

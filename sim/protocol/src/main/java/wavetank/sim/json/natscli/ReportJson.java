@@ -31,9 +31,10 @@ public final class ReportJson {
             List<ServerInfo> servers) {}
 
     /**
-     * A stream or consumer and the API level that it requires.
+     * A stream or consumer and the JetStream API level that it requires.
      *
-     * @param stream the stream name, with an asterisk if the stream itself needs a higher level
+     * @param stream the stream name, marked with an asterisk if the stream itself requires a higher level than the
+     *     downgrade target
      * @param consumer the consumer name; empty for a stream
      */
     public record Asset(String account, String stream, String consumer, int level) {}

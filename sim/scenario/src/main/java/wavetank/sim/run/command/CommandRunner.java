@@ -31,12 +31,15 @@ public final class CommandRunner {
     private final RunOutput output;
     private CommandResult lastResult = new CommandResult(0, "", "", "");
 
-    /** Creates the prompter for commands without scripted answers, given the command's stdout. */
+    /** Creates the prompter for commands without scripted answers. Its argument is the command's standard output. */
     private Function<Consumer<String>, Prompter> prompterFactory = stdout -> Prompter.none();
 
     private ProgramRunner programs = ProgramRunner.none();
 
-    /** Dialers of commands that have returned but are still subscribed. */
+    /**
+     * The connection factories of commands that have returned but still have subscriptions. Closing one closes its
+     * connections.
+     */
     private final List<SimDialer> backgroundDialers = new ArrayList<>();
 
     public CommandRunner(RunContext context, CliStyle style, RunOutput output) {
@@ -45,7 +48,10 @@ public final class CommandRunner {
         this.output = output;
     }
 
-    /** Sets the factory that creates the prompter for commands without scripted answers, given the command's stdout. */
+    /**
+     * Sets the factory that creates the prompter for commands without scripted answers. The factory receives the
+     * command's standard output.
+     */
     public void setPrompterFactory(Function<Consumer<String>, Prompter> factory) {
         prompterFactory = factory;
     }

@@ -91,6 +91,7 @@ final class CommandSubscriptions implements ProtocolClient.Receiver {
 
     // ---- background operation
 
+    /** Keeps the subscriptions active after the command has returned, and reconnects if the connection is lost. */
     void keepInBackground(Runnable disconnectCallback, Runnable reconnectCallback) {
         onDisconnect = disconnectCallback;
         onReconnect = reconnectCallback;

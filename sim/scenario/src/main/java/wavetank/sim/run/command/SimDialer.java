@@ -57,7 +57,10 @@ public final class SimDialer implements Dialer {
         return cluster.connect(server, account, target.user(), clientLibrary(target.name()));
     }
 
-    /** Returns the client information sent in CONNECT. The CLI's default name has no {@code v} on the wire. */
+    /**
+     * Returns the client information sent in CONNECT. If the name is the CLI's default, its version number is sent
+     * without the {@code v} prefix.
+     */
     private static ClientLibrary clientLibrary(String name) {
         return new ClientLibrary(name.equals(DEFAULT_CLIENT_NAME) ? WIRE_CLIENT_NAME : name, "go", "1.51.0");
     }

@@ -31,8 +31,8 @@ public final class ClusterInspector {
     private final SortedMap<String, String> accountsByStream = new TreeMap<>();
 
     /**
-     * Creates an inspector. The name of a stream that the scenario declares resolves in that stream's account; any
-     * other name resolves in the first account.
+     * Creates an inspector. A stream that the scenario declares is looked up in the account that it is declared in; any
+     * other stream is looked up in the scenario's first account.
      */
     ClusterInspector(SimCluster cluster, Scenario scenario) {
         this.cluster = cluster;
@@ -112,7 +112,10 @@ public final class ClusterInspector {
 
     // ---- assignments
 
-    /** Returns the name of the group's Raft group, or an empty string if there is none. */
+    /**
+     * Returns the name of the Raft group that replicates the given stream, consumer or cluster metadata, or an empty
+     * string if there is none.
+     */
     public String raftGroup(GroupRef group) {
         if (group instanceof GroupRef.Meta) {
             return MetaGroupFaults.META;
@@ -145,7 +148,10 @@ public final class ClusterInspector {
         return best;
     }
 
-    /** Returns the account in which the stream name resolves. */
+    /**
+     * Returns the account that the scenario declares for the stream, or the scenario's first account if the stream is
+     * not declared.
+     */
     public String account(String stream) {
         return accountsByStream.getOrDefault(stream, defaultAccount);
     }
@@ -262,7 +268,10 @@ public final class ClusterInspector {
         return inspector != null && view != null && isCurrent(inspector, view, group, peer);
     }
 
-    /** Checks one peer against the leader's {@code inspector} and {@code view}. */
+    /**
+     * Returns whether the leader, represented by {@code inspector} and {@code view}, considers the peer current and is
+     * not sending it catch-up messages.
+     */
     private boolean isCurrent(ServerInspector inspector, RaftView view, GroupRef group, int peer) {
         StreamNode stream = group instanceof GroupRef.Stream s ? inspector.stream(account(s.name()), s.name()) : null;
         boolean member = (view.peers() & (1L << peer)) != 0;
@@ -366,7 +375,7 @@ public final class ClusterInspector {
         return groups;
     }
 
-    /** Returns the stream and consumer names that an interactive line can refer to. */
+    /** Returns the stream and consumer names that an interactively entered action can refer to. */
     public ActionLineParser.KnownAssets knownAssets() {
         List<String> streams = new ArrayList<>();
         List<String> consumers = new ArrayList<>();

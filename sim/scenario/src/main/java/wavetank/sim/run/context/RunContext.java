@@ -7,8 +7,8 @@ import wavetank.sim.scenario.Scenario;
 import wavetank.sim.scenario.text.DurationFormat;
 
 /**
- * State shared by the parts of a run: the scenario, the cluster and the run clock. Times in scenario files and in the
- * output count from t0, the end of setup.
+ * State shared by the parts of a run: the scenario, the cluster and the clock. Times in scenario files and in the
+ * output are measured from the start of the timeline, which is the end of setup.
  */
 public final class RunContext {
     private final Scenario scenario;
@@ -36,7 +36,7 @@ public final class RunContext {
         return inspector;
     }
 
-    /** Marks the current time as t0. */
+    /** Marks the current time as the start of the timeline. */
     public void markT0() {
         t0 = cluster.now();
         started = true;
@@ -46,22 +46,22 @@ public final class RunContext {
         return started;
     }
 
-    /** Returns the time since t0 in µs. */
+    /** Returns the time since the start of the timeline, in µs. */
     public long time() {
         return cluster.now() - t0;
     }
 
-    /** Converts a cluster time in µs to µs since t0. */
+    /** Converts a time on the cluster's clock to the time since the start of the timeline, both in µs. */
     public long toRunTime(long clusterTime) {
         return clusterTime - t0;
     }
 
-    /** Schedules an action on the event loop for {@code time} µs after t0. */
+    /** Schedules an action on the event loop for {@code time} µs after the start of the timeline. */
     public void scheduleAt(long time, Runnable action) {
         cluster.loop().at(t0 + time, action);
     }
 
-    /** Runs the simulation until {@code time} µs after t0. */
+    /** Runs the simulation until {@code time} µs after the start of the timeline. */
     public void advanceTo(long time) {
         cluster.loop().runUntil(t0 + time);
     }
@@ -73,23 +73,23 @@ public final class RunContext {
 
     /**
      * Like {@link #await}, but only for a condition that neither elapsed time nor a heartbeat can make true. This lets
-     * idle Raft groups stay quiesced (their heartbeats are skipped) during the wait.
+     * the simulator skip the heartbeats of idle Raft groups during the wait.
      */
     public boolean awaitChange(BooleanSupplier done, long timeoutMicros) {
         return cluster.loop().runUntilAllowingSkips(cluster.now() + timeoutMicros, done);
     }
 
-    /** Returns a uniform value in [0, bound) from the scenario's random stream. */
+    /** Returns a uniformly distributed value in [0, bound), determined by the run's seed. */
     public int nextRandomInt(int bound) {
         return (int) cluster.random().below(bound, RandomStream.NEMESIS, drawCount++, 0, 0);
     }
 
-    /** Returns a uniform duration in [0, bound) µs from the scenario's random stream. */
+    /** Returns a uniformly distributed duration in [0, bound) µs, determined by the run's seed. */
     public long nextRandomMicros(long bound) {
         return cluster.random().below(bound, RandomStream.NEMESIS, drawCount++, 0, 0);
     }
 
-    /** Formats the time since t0 as the run output does. */
+    /** Formats the time since the start of the timeline as it appears in the run's output. */
     public String formatTime() {
         return DurationFormat.format(time());
     }

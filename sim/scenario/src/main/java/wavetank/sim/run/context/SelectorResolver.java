@@ -18,7 +18,9 @@ public final class SelectorResolver {
         this.context = context;
     }
 
-    /** Records the targets of an action, which {@code that server} refers to from now on. */
+    /**
+     * Records the servers that an action targeted. The selector {@code that server} refers to them until the next call.
+     */
     public void recordTargets(List<SimServer> servers) {
         lastTargets = List.copyOf(servers);
     }

@@ -19,7 +19,10 @@ public final class ConditionEvaluator {
     private final SelectorResolver selectors;
     private final WorkloadManager workloads;
 
-    /** Leader of each group at t0, or at the time its last {@code leader changed} condition was met. */
+    /**
+     * Leader of each group at the start of the timeline, or when the group's most recent {@code leader changed}
+     * condition was met.
+     */
     private final SortedMap<String, Optional<SimServer>> baselineLeaders = new TreeMap<>();
 
     public ConditionEvaluator(RunContext context, SelectorResolver selectors, WorkloadManager workloads) {
@@ -28,7 +31,7 @@ public final class ConditionEvaluator {
         this.workloads = workloads;
     }
 
-    /** Records the leader of each group at t0. */
+    /** Records the leader of each group at the start of the timeline. */
     public void recordInitialLeaders() {
         for (GroupRef group : context.inspector().allGroups()) {
             baselineLeaders.put(group.text(), context.inspector().leader(group));

@@ -38,7 +38,10 @@ import wavetank.sim.scenario.text.DurationFormat;
 
 /** Evaluates the expectations of a scenario and collects their outcomes. */
 public final class ExpectationEvaluator {
-    /** Time to wait for the last commit to reach the followers, which learn of it with the next heartbeat. */
+    /**
+     * Time to wait, in µs, for the leader's commit index to reach the followers, which receive it with the next
+     * heartbeat.
+     */
     private static final long COMMIT_PROPAGATION_TIMEOUT = 2 * SECOND;
 
     private final RunContext context;
@@ -53,7 +56,10 @@ public final class ExpectationEvaluator {
     private final RunOutput output;
     private final List<RunResult.Outcome> outcomes = new ArrayList<>();
 
-    /** Percentage of seeds in which the current expectation must hold; empty if it must hold in this run. */
+    /**
+     * Percentage of the runs (one per seed) in which the current expectation must hold; empty if it must hold in every
+     * run.
+     */
     private OptionalDouble requiredPercent = OptionalDouble.empty();
 
     /** Location of the current expectation in the scenario file. */
@@ -116,7 +122,10 @@ public final class ExpectationEvaluator {
         check(declared.text(), declared.expectation());
     }
 
-    /** Evaluates an expectation after the cluster has settled. Lagging replicas get extra time to catch up. */
+    /**
+     * Evaluates an expectation after the final wait for the cluster to converge. Lagging replicas get extra time to
+     * catch up.
+     */
     public void checkSettled(DeclaredExpectation declared) {
         settled = true;
         check(declared);
@@ -201,8 +210,8 @@ public final class ExpectationEvaluator {
     }
 
     /**
-     * Checks that every lost message was acknowledged shortly before the fault or, for a staggered fault, while it was
-     * being injected.
+     * Checks that every lost message was acknowledged within the given time before the fault or, if the fault powers
+     * off several servers one after another, while it was being injected.
      */
     private void checkLostOnlyBefore(String text, Expectation.LostOnlyBefore before) {
         Optional<AppliedFault> fault = faults.byId(before.fault());
@@ -220,7 +229,10 @@ public final class ExpectationEvaluator {
                 lostOutsideWindow + " lost messages were acknowledged outside that window");
     }
 
-    /** Records the outcome for this seed. The percentage is evaluated after all seeds have run. */
+    /**
+     * Records this run's outcome for an expectation that must hold in a minimum percentage of runs. The percentage is
+     * evaluated after all seeds have run.
+     */
     private void checkInSeeds(String text, Expectation.InSeeds seeds) {
         requiredPercent = OptionalDouble.of(seeds.percent());
         check(text, seeds.expectation());
@@ -247,8 +259,9 @@ public final class ExpectationEvaluator {
     }
 
     /**
-     * Returns the duration of an election in µs, or -1 if it is unknown. If the old leader was cut off, the duration is
-     * measured from the fault that affected it; otherwise from the time it stopped or stepped down.
+     * Returns the duration of an election in µs, or -1 if it is unknown. If the old leader kept running but lost
+     * contact with its peers, the duration is measured from the fault that affected it; otherwise from the time it
+     * stopped or stepped down.
      */
     private long electionMicros(ClusterEventLogger.Election election) {
         if (election.deposed() < 0) {

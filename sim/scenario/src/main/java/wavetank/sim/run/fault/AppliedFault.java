@@ -17,7 +17,10 @@ public final class AppliedFault {
     private final long appliedAt;
     final List<SimServer> servers;
 
-    /** The action that caused the fault; empty if the fault was skipped. */
+    /**
+     * The action that caused the fault; empty if the fault was skipped because it would have exceeded the
+     * {@link DiskFaultBudget}.
+     */
     final Optional<Action.Fault> action;
 
     /** The links that the fault affects. */
@@ -64,7 +67,7 @@ public final class AppliedFault {
 
     /**
      * Returns the virtual time (µs) by which injection is complete. It differs from {@link #appliedAt()} only for a
-     * staggered power-off.
+     * fault that powers off several servers one after another.
      */
     public long completedAt() {
         return completedAt;
@@ -85,7 +88,10 @@ public final class AppliedFault {
         pendingHalts--;
     }
 
-    /** Notes that this fault no longer keeps the server halted. Releasing the last server ends the fault. */
+    /**
+     * Records that this fault no longer keeps the server stopped or paused. The fault ends when this is true of all its
+     * servers.
+     */
     void release(SimServer server, long now) {
         if (haltedServers.remove(server) && haltedServers.isEmpty() && pendingHalts == 0 && isActive()) {
             markUndone(now);

@@ -8,7 +8,10 @@ import wavetank.sim.cluster.SimCluster;
 import wavetank.sim.cluster.SimServer;
 import wavetank.sim.scenario.Action;
 
-/** Injects wall-clock faults: skew, jump, drift and strobe. The offsets of overlapping faults add up. */
+/**
+ * Injects wall-clock faults: skew, jump, drift and strobe (the clock repeatedly jumps forward and back). The offsets of
+ * overlapping faults add up.
+ */
 final class ClockFaultInjector {
     /**
      * Largest supported drift; a real kernel slews its clock by at most 500 ppm. Up to this limit, drift changes timers
@@ -16,7 +19,7 @@ final class ClockFaultInjector {
      */
     private static final double MAX_DRIFT_PPM = 1_000;
 
-    /** Shortest strobe period in µs. A faster strobe has the same effect but is expensive to simulate. */
+    /** Shortest supported strobe period in µs. A shorter period has the same effect but is expensive to simulate. */
     private static final long MIN_STROBE_PERIOD = MILLISECOND;
 
     private static final double MILLION = 1e6;

@@ -29,7 +29,9 @@ final class DiskFaultInjector {
         this.readLatency = readLatency;
     }
 
-    /** Returns the time in µs that a starting server needs to scan the data for which it has no index. */
+    /**
+     * Returns the time in µs that a starting server needs to scan the stored data that its index files do not cover.
+     */
     long recoveryReadMicros(SimServer server) {
         return disks.recoveryScanTime(server, readLatency);
     }
@@ -49,8 +51,8 @@ final class DiskFaultInjector {
     }
 
     /**
-     * Returns whether an I/O error can be simulated. A read error occurs at startup, on the first record of a log, so
-     * the whole log is lost.
+     * Returns whether an I/O error can be simulated for this kind of file and operation. A read error is simulated only
+     * for Raft logs: the first record is unreadable at the next start, so the whole log is lost.
      */
     private static boolean canFail(FileKind file, DiskOperation operation) {
         return switch (operation) {

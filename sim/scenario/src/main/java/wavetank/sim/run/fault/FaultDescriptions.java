@@ -14,7 +14,10 @@ import wavetank.sim.scenario.topology.LatencySpec;
 import wavetank.sim.scenario.topology.LinkRule;
 import wavetank.sim.scenario.topology.NetworkSpec;
 
-/** Describes the faults that affect a disk or a link, in scenario syntax: {@code slow {latency: 300ms} (F2)}. */
+/**
+ * Describes the faults that affect a disk or a link, in scenario syntax followed by the fault ID, for example {@code
+ * slow {latency: 300ms} (F2)}.
+ */
 public final class FaultDescriptions {
     private final RunContext context;
     private final FaultInjector faults;

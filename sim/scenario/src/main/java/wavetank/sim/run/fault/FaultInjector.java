@@ -226,7 +226,7 @@ public final class FaultInjector {
     }
 
     /**
-     * Resolves, reports and applies an action. Schedules the undo of a fault that has a duration.
+     * Resolves, reports and applies an action. If it is a fault with a duration, also schedules its end.
      *
      * @param forMicros duration in µs, or empty for the fault's default
      * @throws NotApplicableException if the action cannot be applied now
@@ -409,8 +409,8 @@ public final class FaultInjector {
     }
 
     /**
-     * Returns the virtual time (µs) of the last fault that affected the server up to {@code until}. A pause that was
-     * active at that time takes precedence.
+     * Returns the virtual time (µs) at which the last fault that affected the server was injected, ignoring faults
+     * injected after {@code until}. If the server was paused at {@code until}, returns the start of that pause instead.
      */
     public OptionalLong lastFaultTime(SimServer server, long until) {
         OptionalLong paused = applied.stream()

@@ -9,7 +9,7 @@ import wavetank.sim.scenario.topology.NetworkSpec;
 
 /**
  * Applies the loss, duplication, reordering, bandwidth and capacity settings of a scenario's {@code network} section.
- * They take effect at t0, so that setup runs on a reliable network.
+ * They take effect at the start of the timeline, so that setup runs on a reliable network.
  */
 public final class LinkConfigurer {
     private LinkConfigurer() {}
@@ -34,7 +34,7 @@ public final class LinkConfigurer {
         }
     }
 
-    /** Makes all links reliable so that the cluster can settle. Bandwidth limits remain. */
+    /** Makes all links reliable so that the cluster can converge at the end of a run. Bandwidth limits remain. */
     static void makeReliable(SimCluster cluster) {
         for (SimServer from : cluster.servers()) {
             for (SimServer to : cluster.servers()) {

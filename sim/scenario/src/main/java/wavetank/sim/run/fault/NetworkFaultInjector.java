@@ -20,7 +20,10 @@ import wavetank.sim.scenario.FaultOptions.Direction;
 import wavetank.sim.scenario.FaultOptions.MessageKind;
 import wavetank.sim.scenario.FaultOptions.PartitionMode;
 
-/** Injects network faults: partitions, isolation, slow or clogged links, and dropped messages. */
+/**
+ * Injects network faults: partitions, isolation, slow links, clogged links (which hold messages until the fault ends)
+ * and dropped messages.
+ */
 final class NetworkFaultInjector {
     /** The fault kinds that {@code heal} applies to. */
     static final List<String> KINDS = List.of("partition", "isolate", "cut gateway", "slow", "clog", "swizzle", "drop");
@@ -53,7 +56,7 @@ final class NetworkFaultInjector {
     private final SlowLinkInjector slowLinks;
     private final List<DropRule> dropRules = new ArrayList<>();
 
-    /** Number of drop decisions drawn so far. */
+    /** Number of random values drawn so far to decide whether to drop a message. */
     private long dropDraws;
 
     NetworkFaultInjector(RunContext context, SelectorResolver selectors) {
@@ -181,8 +184,9 @@ final class NetworkFaultInjector {
     }
 
     /**
-     * Clogs each server's links at a random time within one window, and unclogs them at a random time within the next
-     * (swizzle-clogging, as in FoundationDB). Returns the action that undoes it.
+     * Holds the messages on each server's links from a random time within the first {@code windowMicros} until a random
+     * time within the next {@code windowMicros}. FoundationDB calls this swizzle-clogging. Returns the action that
+     * undoes it.
      */
     private Runnable swizzle(List<SimServer> servers, long windowMicros) {
         List<Runnable> undoActions = new ArrayList<>();

@@ -40,7 +40,10 @@ final class PartitionResolver {
         return linksBetweenGroups(groups, partition.direction());
     }
 
-    /** Returns the links between every two groups. The direction is relative to the earlier group. */
+    /**
+     * Returns the links between each pair of groups. The direction is relative to the group that comes first in the
+     * list.
+     */
     private static List<DirectedLink> linksBetweenGroups(
             List<List<SimServer>> groups, FaultOptions.Direction direction) {
         List<DirectedLink> result = new ArrayList<>();

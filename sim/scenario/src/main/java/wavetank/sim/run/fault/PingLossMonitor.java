@@ -6,11 +6,11 @@ import wavetank.sim.cluster.SimCluster;
 import wavetank.sim.cluster.SimServer;
 
 /**
- * Simulates the keep-alive of a link whose pings or pongs are being dropped. After two unanswered pings, the sender
+ * Simulates the keep-alive of a link whose pings or pongs are being dropped. After two pings without a pong, the sender
  * closes the connection when the third is due and then reconnects (NATS {@code processPingTimer}).
  */
 final class PingLossMonitor {
-    /** NATS {@code DEFAULT_PING_MAX_OUT}. */
+    /** Maximum number of pings without a pong (NATS {@code DEFAULT_PING_MAX_OUT}). */
     private static final int MAX_PINGS_OUT = 2;
 
     /** Delay in µs before a server reconnects (NATS {@code reConnectToRoute}). */

@@ -67,8 +67,9 @@ final class ProcessFaultInjector {
     }
 
     /**
-     * Stops or pauses the fault's servers, either now or at a crash point. Returns the undo action, which skips servers
-     * that a later action has started or halted.
+     * Stops or pauses the fault's servers, either now or when each reaches the point in its execution that
+     * {@code crashTrigger} specifies. Returns the undo action, which skips servers that a later action has started or
+     * halted.
      */
     private Runnable haltServers(
             AppliedFault fault, Optional<Action.CrashTrigger> crashTrigger, Consumer<SimServer> haltAction) {
@@ -136,8 +137,8 @@ final class ProcessFaultInjector {
     }
 
     /**
-     * Restarts a running server. A paused server restarts when it is resumed; one that is shutting down is left to
-     * stop.
+     * Restarts a running server. A paused server restarts when it is resumed; one that is shutting down is not
+     * restarted.
      */
     void restartAfterDiskRepair(SimServer server) {
         if (server.isPaused()) {

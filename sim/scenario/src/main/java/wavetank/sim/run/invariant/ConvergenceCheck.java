@@ -14,9 +14,9 @@ import wavetank.sim.scenario.GroupRef;
 import wavetank.sim.scenario.SettleSpec;
 
 /**
- * The settling phase at the end of a run. It undoes the faults, requires every group to elect a leader
- * ({@link Invariant#L1}) and bring its live replicas up to date ({@link Invariant#L2}) within a time limit, and then
- * runs the final checks.
+ * Checks that the cluster converges at the end of a run (the scenario's {@code settle} phase). It undoes the faults,
+ * requires every group to elect a leader ({@link Invariant#L1}) and bring its live replicas up to date
+ * ({@link Invariant#L2}) within a time limit, and then checks the final state of the cluster.
  */
 public final class ConvergenceCheck {
     /**
@@ -25,7 +25,10 @@ public final class ConvergenceCheck {
      */
     private static final long LEADER_TIMEOUT = 182 * SECOND;
 
-    /** Time limit in µs for catching up, counted from the election. Includes 2 min for a blocked snapshot attempt. */
+    /**
+     * Time limit in µs for catching up, counted from the election. Includes 2 min in case an attempt to take a snapshot
+     * fails and has to be retried.
+     */
     public static final long CATCH_UP_TIMEOUT = 30 * SECOND + 2 * MINUTE;
 
     /** Time within which servers remove streams and consumers that are no longer assigned to them. */
@@ -45,7 +48,7 @@ public final class ConvergenceCheck {
         this.violationPolicy = violationPolicy;
     }
 
-    /** Returns the number of stored messages, found by the final checks, that no client published. */
+    /** Returns the number of messages that are stored at the end of the run although no client published them. */
     public long unexpectedCount() {
         return unexpectedCount;
     }
@@ -118,8 +121,8 @@ public final class ConvergenceCheck {
     }
 
     /**
-     * Returns whether the peer is exempt from convergence: it is left down, was removed from the cluster, or is out of
-     * storage.
+     * Returns whether the peer is not required to converge: the scenario keeps it stopped or faulty, it was removed
+     * from the cluster, or it is out of storage.
      */
     private boolean isExcluded(GroupRef group, SimServer peer, List<SimServer> down) {
         return down.contains(peer) || wasRemoved(peer) || context.inspector().isOutOfResources(group, peer);

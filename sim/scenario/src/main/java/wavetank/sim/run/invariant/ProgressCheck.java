@@ -41,11 +41,11 @@ import wavetank.sim.run.context.RunContext;
 import wavetank.sim.scenario.GroupRef;
 
 /**
- * Checks invariant L3 (progress) at the end of a run: every stream acknowledges a new message, and every consumer
+ * Checks the progress invariant (L3) at the end of a run: every stream acknowledges a new message, and every consumer
  * delivers that message or an older one.
  *
  * <p>The check skips streams and consumers whose configuration prevents this, those on a server that is out of storage,
- * and those without a leader, which L1 covers.
+ * and those without a leader, which the "leader exists" invariant (L1) covers.
  */
 public final class ProgressCheck {
     /** Time in µs within which every probe must succeed. */
@@ -77,9 +77,9 @@ public final class ProgressCheck {
         abstract void start();
 
         /**
-         * Retries, as a client would. The first message may have been delivered to a client in another cluster that had
-         * just disconnected, or may have been held by a leader that then stepped down. In both cases it would be
-         * redelivered only after the ack wait.
+         * Retries halfway through the time limit, as a client would. The first published message may have been
+         * delivered to a client in another cluster that had just disconnected, or may have been held by a leader that
+         * then stepped down. In both cases it would be redelivered only after the consumer's ack wait has expired.
          */
         abstract void retry();
     }

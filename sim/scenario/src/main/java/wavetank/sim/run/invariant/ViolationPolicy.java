@@ -21,9 +21,9 @@ import wavetank.sim.scenario.Expectation;
 import wavetank.sim.scenario.Scenario;
 
 /**
- * Owns the invariant checkers of a run and decides what their findings mean. The first violation ends the run.
- * Anomalies (violations that the injected faults can cause on real servers too) are counted and compared with the
- * scenario's {@code allow} list.
+ * Owns the invariant checkers of a run and handles the violations that they report. An anomaly (a violation that the
+ * injected faults can cause on real servers too) is counted and compared with the scenario's {@code allow} list. Any
+ * other violation ends the run.
  */
 public final class ViolationPolicy {
     private static final class AnomalyCount {
@@ -74,12 +74,12 @@ public final class ViolationPolicy {
         return enabled;
     }
 
-    /** Returns the checker of Raft invariants. */
+    /** Returns the checker for the Raft invariants. */
     public RaftChecker raftChecker() {
         return raftChecker;
     }
 
-    /** Returns the checker of stream, consumer and assignment invariants. */
+    /** Returns the checker for the stream, consumer and assignment invariants. */
     public JetStreamChecker jetStreamChecker() {
         return jetStreamChecker;
     }
@@ -93,8 +93,8 @@ public final class ViolationPolicy {
     }
 
     /**
-     * Ignores further anomalies other than lack of progress ({@link Invariant#L3}). During the progress check they
-     * would only repeat earlier findings.
+     * From now on, ignores anomalies other than those of the progress invariant ({@link Invariant#L3}). During the
+     * progress check they would only repeat earlier ones.
      */
     void beginProgressCheck() {
         inProgressCheck = true;
@@ -131,8 +131,8 @@ public final class ViolationPolicy {
     }
 
     /**
-     * Returns whether the expectation anticipates lost messages, which implicitly allows violations of
-     * {@link Invariant#D2}.
+     * Returns whether the expectation anticipates lost messages, which implicitly allows anomalies of the "acknowledged
+     * messages survive" invariant ({@link Invariant#D2}).
      */
     private static boolean allowsLoss(Expectation expectation) {
         if (expectation instanceof Expectation.InSeeds seeds) {

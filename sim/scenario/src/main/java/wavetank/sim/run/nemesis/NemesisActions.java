@@ -27,8 +27,8 @@ import wavetank.sim.scenario.ServerSelector;
 import wavetank.sim.scenario.topology.LatencySpec;
 
 /**
- * Maps each kind of nemesis fault to timeline actions with random parameters. To support a new kind, add a factory to
- * the table.
+ * Maps each kind of fault that the nemesis (the random fault generator) can inject to timeline actions with random
+ * parameters. To support a new kind, add a factory in {@link #createFactories}.
  */
 final class NemesisActions {
     /**
@@ -47,7 +47,7 @@ final class NemesisActions {
     private static final long MAX_CLOCK_OFFSET = 5 * MINUTE;
     private static final long STROBE_PERIOD = 100 * MILLISECOND;
 
-    /** Size of a stale chunk: one memory page. */
+    /** Size of a file chunk that a {@code stale chunks} fault reverts to older contents: one memory page. */
     private static final int CHUNK_BYTES = 4096;
 
     private static final FileKind[] ALL_FILES = FileKind.values();
@@ -133,8 +133,10 @@ final class NemesisActions {
     }
 
     /**
-     * Returns the actions to apply to the victims, in order. Step-downs and gateway cuts have no victims and are not
-     * handled here.
+     * Returns the actions to apply to the target servers, in order. Step-downs and gateway cuts have no target servers
+     * and are not handled here.
+     *
+     * @param recoverMicros duration of the fault in µs
      */
     static List<Action> actions(
             NemesisSpec.FaultType fault, ServerSelector victims, long recoverMicros, IntUnaryOperator random) {
@@ -151,7 +153,10 @@ final class NemesisActions {
         return new Action.PowerOff(victims, 0, pickRandom(UnsyncedWrites.values(), random), Optional.empty());
     }
 
-    /** Returns a kill or power-off at one of the next eight occurrences of a random crash point. */
+    /**
+     * Returns a kill or power-off that is triggered at a randomly chosen point in the server's execution, on one of the
+     * next eight times that the server reaches it.
+     */
     private static Action crash(ServerSelector victims, IntUnaryOperator random) {
         FaultOptions.CrashPoint point = pickRandom(FaultOptions.CrashPoint.values(), random);
         Optional<Action.CrashTrigger> during = Optional.of(new Action.CrashTrigger(point, 1 + random.applyAsInt(8)));
@@ -214,13 +219,16 @@ final class NemesisActions {
                 variant <= 2 ? OptionalDouble.empty() : OptionalDouble.of(MAX_LOSS / (1 << random.applyAsInt(8))));
     }
 
-    /** Returns a fault that drops some or all of one kind of Raft message sent by the victims. */
+    /** Returns a fault that drops some or all Raft messages of one kind that the target servers send. */
     private static Action drop(ServerSelector victims, IntUnaryOperator random) {
         MessageKind kind = pickRandom(RAFT_MESSAGE_KINDS, random);
         return new Action.Drop(List.of(kind), victims, new ServerSelector.All(), 1.0 / (1 << random.applyAsInt(4)));
     }
 
-    /** Returns a clock jump or strobe of up to five minutes in either direction. */
+    /**
+     * Returns a fault that shifts the clock by up to five minutes in either direction, either once (a jump) or
+     * repeatedly forward and back (a strobe).
+     */
     private static Action clock(ServerSelector victims, IntUnaryOperator random) {
         long offset = (MAX_CLOCK_OFFSET >> random.applyAsInt(16)) * (random.applyAsInt(2) == 0 ? 1 : -1);
         boolean strobe = random.applyAsInt(2) == 0;

@@ -18,8 +18,8 @@ import wavetank.sim.scenario.ServerSelector;
 import wavetank.sim.scenario.TimelineEntry;
 
 /**
- * Injects the faults of a {@link NemesisSchedule} from the event loop, independently of the timeline. Each fault is
- * undone after the configured recovery time.
+ * Injects the random faults of a {@link NemesisSchedule} from the event loop, independently of the timeline. Each fault
+ * is undone after the configured recovery time.
  */
 public final class NemesisDriver {
     private final RunContext context;
@@ -28,7 +28,7 @@ public final class NemesisDriver {
     private final RunOutput output;
     private final NemesisSchedule schedule;
 
-    /** Time (µs since t0) until which each server has a fault, by server index. */
+    /** Time at which each server's fault ends, in µs since the start of the timeline, by server index. */
     private final long[] faultyUntil = new long[SimCluster.MAX_SERVERS];
 
     private final List<TimelineEntry> injected = new ArrayList<>();
@@ -43,7 +43,7 @@ public final class NemesisDriver {
                 spec, context.cluster().random(), spec.until().resolve(end));
     }
 
-    /** Schedules the next fault, which in turn schedules its successor. Call once, at t0. */
+    /** Schedules the next fault, which in turn schedules its successor. Call once, at the start of the timeline. */
     public void scheduleNext() {
         Optional<NemesisSchedule.ScheduledFault> next = schedule.next();
         next.ifPresent(scheduled -> context.scheduleAt(scheduled.at(), () -> {

@@ -8,7 +8,8 @@ import wavetank.core.kernel.RandomStream;
 import wavetank.sim.scenario.NemesisSpec;
 
 /**
- * The times and kinds of a nemesis's faults, determined by the seed alone.
+ * The times and kinds of the faults that a nemesis (a random fault injector) injects. For a given specification, they
+ * depend only on the seed.
  *
  * <p>With {@code swarm} (swarm testing), each seed uses its own subset of the fault kinds, each at its own rate. Time
  * is divided into periods of fixed length, and each period enables a subset of those kinds, or none. Runs then differ
@@ -19,11 +20,14 @@ final class NemesisSchedule {
      * One scheduled fault.
      *
      * @param number position in the schedule, from 0
-     * @param at time in µs since t0
+     * @param at time in µs since the start of the timeline
      */
     record ScheduledFault(long number, NemesisSpec.FaultType fault, long at) {}
 
-    /** Keys of the random draws. They are negative so that they cannot collide with the draws for selectors. */
+    /**
+     * Keys that identify the purpose of each random draw. They are negative so that they cannot collide with the keys
+     * used to select a fault's target servers.
+     */
     private static final long ENABLED_FAULTS_KEY = -1;
 
     private static final long RATE_KEY = -2;
@@ -49,7 +53,7 @@ final class NemesisSchedule {
     /**
      * Creates a schedule.
      *
-     * @param until time in µs since t0 from which no more faults are scheduled
+     * @param until exclusive end of the schedule, in µs since the start of the timeline
      */
     NemesisSchedule(NemesisSpec spec, RandomSource random, long until) {
         this.spec = spec;

@@ -33,8 +33,8 @@ public final class ClusterEventLogger implements ClusterObserver {
      *
      * @param at virtual time in µs
      * @param leaderlessMicros time without a leader in µs, or -1 if unknown
-     * @param deposed index of the previous leader if it kept running but was cut off; -1 if it stopped or stepped
-     *     down voluntarily
+     * @param deposed index of the previous leader if it kept running but lost contact with a quorum; -1 if it
+     *     stopped or stepped down for another reason
      * @param lastQuorumContact virtual time (µs) of the previous leader's last contact with a quorum, or
      *     {@link Micros#NEVER} if unknown
      */
@@ -66,7 +66,10 @@ public final class ClusterEventLogger implements ClusterObserver {
     private final SortedMap<String, GroupState> groups = new TreeMap<>();
     private final List<Election> elections = new ArrayList<>();
 
-    /** Stream or consumer by Raft group name. Never iterated. */
+    /**
+     * The stream or consumer of each Raft group, by group name. The map is never iterated, so its order does not affect
+     * determinism.
+     */
     private final Map<String, GroupRef> groupsByRaftName = new HashMap<>();
 
     private final LongList catchUpTimes = new LongArrayList();
@@ -83,12 +86,12 @@ public final class ClusterEventLogger implements ClusterObserver {
         this.output = output;
     }
 
-    /** Returns the elections since t0. */
+    /** Returns the elections since the start of the timeline. */
     public List<Election> elections() {
         return elections;
     }
 
-    /** Returns the time in µs that each new replica took to become current. */
+    /** Returns the time in µs that each new replica took to catch up with its leader. */
     public LongList catchUpTimes() {
         return catchUpTimes;
     }
@@ -203,7 +206,10 @@ public final class ClusterEventLogger implements ClusterObserver {
         }
     }
 
-    /** Checks for changed assignments and for replicas that have caught up. Call after every event. */
+    /**
+     * Logs changes to the peer sets of streams, and new replicas that have caught up. Call this after every simulation
+     * event.
+     */
     public void checkForChanges() {
         if (!context.hasStarted()) {
             return;

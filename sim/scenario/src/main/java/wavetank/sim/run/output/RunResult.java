@@ -7,14 +7,14 @@ import wavetank.sim.scenario.SourceLocation;
 /**
  * The result of running a scenario with one seed.
  *
- * @param virtualMicros virtual time since t0
+ * @param virtualMicros virtual time since the start of the timeline
  * @param steps number of events processed, including setup
  * @param faults number of faults injected
  * @param acked number of workload messages that were acknowledged
  * @param lost number of acknowledged messages that are missing at the end
  * @param unexpected number of stored messages that no client published
  * @param digest hash of all state changes in the Raft groups; identical runs have identical digests
- * @param anomalies waived violations, ordered by invariant
+ * @param anomalies invariant violations that were counted instead of ending the run, ordered by invariant
  */
 public record RunResult(
         Verdict verdict,

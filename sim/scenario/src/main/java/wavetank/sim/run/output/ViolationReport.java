@@ -9,13 +9,13 @@ import wavetank.sim.scenario.text.Numbers;
 /**
  * The user-facing report of an invariant violation.
  *
- * @param at time in µs since t0
- * @param step number of the event at which it was detected
+ * @param at time in µs since the start of the timeline
+ * @param step number of the simulation event at which the violation was detected
  * @param group name of the stream or consumer, with its Raft group name
  * @param servers names of the servers involved
  * @param faults the most recent faults, oldest first
  * @param reproduceCommand command line that reproduces the violation
- * @param shrinkCommand command line that shrinks the scenario
+ * @param shrinkCommand command line that reduces the scenario to a smaller one with the same violation
  */
 public record ViolationReport(
         Invariant invariant,

@@ -30,7 +30,10 @@ final class GetMessageOperation implements PeriodicWorkload.Operation {
     private final WorkloadSpec.Get spec;
     private final ApiRequester api;
 
-    /** Request subject by client ID, once the client has received the configuration. Never iterated. */
+    /**
+     * The API subject for get requests, by client ID. A client has an entry once it has received the stream's
+     * configuration. The map is never iterated, so its order does not affect determinism.
+     */
     private final Map<Long, String> subjects = new HashMap<>();
 
     /** The highest sequence that any client has read. */

@@ -52,7 +52,10 @@ public final class PublishWorkload implements WorkloadDriver {
             }
         }
 
-        /** Returns how far into the publishing schedule, in µs, the workload was when it was last stopped. */
+        /**
+         * Returns the time in µs that publishing the messages so far takes at the configured rate. A restarted workload
+         * resumes its schedule from this offset.
+         */
         long elapsedScheduleMicros() {
             return spec.rate().dueMicros(publishedCount * publishers.size());
         }

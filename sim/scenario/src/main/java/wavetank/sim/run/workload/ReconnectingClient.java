@@ -11,7 +11,10 @@ import wavetank.sim.cluster.client.SimClient;
 import wavetank.sim.run.context.RunContext;
 import wavetank.sim.scenario.WorkloadSpec;
 
-/** A workload client that reconnects: 2 s after losing its server, it connects to the next reachable one. */
+/**
+ * A workload client that reconnects automatically. Two seconds after a disconnect, it connects to the first reachable
+ * server, starting with the one that it used last.
+ */
 final class ReconnectingClient {
     private static final long RECONNECT_DELAY = 2 * SECOND;
 

@@ -53,7 +53,7 @@ public final class WorkloadManager {
                 client, "$JS.API.STREAM.PURGE." + purge.stream(), RequestWriter.write(request), response -> {});
     }
 
-    /** Schedules the configured start and stop of each workload. Call at t0. */
+    /** Schedules the configured start and stop of each workload. Call this at the start of the timeline. */
     public void scheduleAll() {
         long now = context.cluster().now();
         for (WorkloadDriver driver : drivers) {

@@ -14,7 +14,7 @@ import wavetank.sim.scenario.conf.ConfValue.StringValue;
 import wavetank.sim.scenario.phrase.NameParser;
 import wavetank.sim.scenario.topology.AccountSpec;
 
-/** Reader for the accounts, users and account limits in a nats-server configuration. */
+/** Reads the accounts, users and account limits in a nats-server configuration. */
 final class AccountReader {
     private static final String GLOBAL = "$G";
 

@@ -10,7 +10,7 @@ import wavetank.sim.scenario.topology.AccountSpec;
 import wavetank.sim.scenario.topology.ClusterDefinition;
 import wavetank.sim.scenario.topology.Topology;
 
-/** Reader that combines the configuration files of several servers into clusters. */
+/** Reads the configuration files of several servers and groups the servers into clusters. */
 public final class ClusterConfReader {
     private final ConfWarnings warnings = new ConfWarnings();
     private final List<ServerFile> files = new ArrayList<>();
@@ -21,8 +21,8 @@ public final class ClusterConfReader {
     /**
      * Reads one configuration file per server.
      *
-     * @param invocations one invocation per server, such as {@code n1.conf}, {@code SERVER_NAME=n1 nats.conf} or
-     *     {@code nats.conf --name n1}
+     * @param invocations one entry per server: a file name with optional environment variables and nats-server
+     *     flags, such as {@code n1.conf}, {@code SERVER_NAME=n1 nats.conf} or {@code nats.conf --name n1}
      * @param base the file against whose directory relative paths are resolved; empty for the working directory
      * @throws wavetank.sim.scenario.ScenarioException at the first error in a file
      * @throws wavetank.sim.scenario.text.SyntaxException if an invocation is malformed or its file cannot be read

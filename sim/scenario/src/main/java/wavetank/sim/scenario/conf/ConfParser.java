@@ -18,11 +18,11 @@ import wavetank.sim.scenario.conf.ConfValue.Field;
 import wavetank.sim.scenario.text.SyntaxException;
 
 /**
- * Parser for the configuration language of nats-server 2.14.5: {@code key value}, {@code key = value} or
- * {@code key: value} pairs, blocks, lists, comments, {@code include} and variables.
+ * Parses the configuration language of nats-server 2.14.5: {@code key value}, {@code key = value} or {@code key: value}
+ * pairs, blocks, lists, comments, {@code include} and variables.
  *
- * <p>It accepts the same input as the server's parser (NATS {@code conf}) and gives it the same meaning. For example,
- * {@code 10s} is a string and {@code 2m} is the number two million.
+ * <p>It accepts the same input as the server's parser (the Go package {@code conf}) and gives it the same meaning. For
+ * example, {@code 10s} is a string and {@code 2m} is the number two million.
  */
 final class ConfParser {
     private static final int MAX_DEPTH = 100;

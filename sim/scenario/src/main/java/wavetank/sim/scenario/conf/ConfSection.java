@@ -22,8 +22,8 @@ final class ConfSection {
     }
 
     /**
-     * A key. {@code names} lists the canonical name first, then the aliases. {@code fallback} describes what the
-     * simulator does if the key is not simulated.
+     * The definition of one key. {@code names} lists the canonical name first, then the aliases. For a key that is not
+     * simulated, {@code fallback} describes what the simulator does instead.
      */
     record KeySpec(List<String> names, ConfType type, Support support, String fallback) {
         String name() {

@@ -3,7 +3,7 @@ package wavetank.sim.scenario.conf;
 import java.util.List;
 import java.util.Map;
 
-/** A value in a nats-server configuration file, typed as the server's parser would type it. */
+/** A value in a nats-server configuration file, with the type that the server's parser would assign to it. */
 sealed interface ConfValue {
     ConfLocation location();
 

@@ -6,8 +6,8 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
- * Parser for values that start with a digit or a minus sign: numbers, sizes, dates, IP addresses, and strings with a
- * numeric prefix.
+ * Parses nats-server configuration values that start with a digit or a minus sign: numbers, sizes, dates, IP addresses,
+ * and strings with a numeric prefix.
  */
 final class NumericLiteralParser {
     private static final Pattern DIGITS = Pattern.compile("-?[0-9]+");
@@ -46,8 +46,8 @@ final class NumericLiteralParser {
     }
 
     /**
-     * Returns whether the character ends a number. As in the server, a closing bracket does not, so {@code [1]} is an
-     * unterminated list.
+     * Returns whether the character ends a number. As in nats-server, a closing square bracket does not end a number,
+     * so {@code [1]} is an unterminated list.
      */
     private static boolean endsNumber(int c) {
         return c == ConfScanner.END

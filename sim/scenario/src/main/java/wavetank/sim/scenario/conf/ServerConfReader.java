@@ -21,8 +21,8 @@ import wavetank.sim.scenario.topology.ServerConfig.Sync;
 import wavetank.sim.scenario.topology.Topology;
 
 /**
- * Reader that extracts the simulated settings from one server's configuration and rejects what nats-server would reject
- * (NATS {@code opts.go}, {@code validateOptions}).
+ * Extracts the simulated settings from one server's configuration and rejects what nats-server would reject (NATS
+ * {@code opts.go}, {@code validateOptions}).
  */
 final class ServerConfReader {
     /** The minimum that NATS allows for {@code lame_duck_duration}. */

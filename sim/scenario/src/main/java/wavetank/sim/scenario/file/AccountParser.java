@@ -13,7 +13,7 @@ import wavetank.sim.scenario.yaml.NodeParser;
 import wavetank.sim.scenario.yaml.NodeParsers;
 import wavetank.sim.scenario.yaml.ParsedFields;
 
-/** Parser for the {@code accounts} section: accounts, users and limits. */
+/** Parses the {@code accounts} section of a scenario file: accounts, users and limits. */
 final class AccountParser {
     private static final Key<String> USER = Key.required("user", NodeParsers.text(), "User name.");
     private static final Key<String> PASSWORD = Key.required("password", NodeParsers.text(), "Password.");

@@ -9,7 +9,7 @@ import wavetank.sim.scenario.yaml.Key;
 import wavetank.sim.scenario.yaml.MapParser;
 import wavetank.sim.scenario.yaml.ParsedFields;
 
-/** Helpers for defining action keys. */
+/** Helpers for defining the YAML keys that name the actions of a scenario's timeline, such as {@code kill}. */
 final class ActionKeys {
     static final Key<ServerSelector> TARGET = Key.required("target", CommonParsers.SELECTOR, "Target servers.");
 
@@ -34,7 +34,7 @@ final class ActionKeys {
         return withHints(MapParser.of(factory, keys).withShorthand(targetKey));
     }
 
-    /** Adds error hints for entry-level keys that are mistakenly nested inside the action. */
+    /** Adds error hints for keys that belong to the timeline entry but are mistakenly nested inside its action. */
     static <T> MapParser<T> withHints(MapParser<T> parser) {
         for (String key : List.of("at", "after", "when", "for", "every", "as", "via", "expect", "note", "answers")) {
             parser.hint(key, "put it next to the action, not inside it");

@@ -24,12 +24,12 @@ import wavetank.sim.scenario.yaml.NameKind;
 import wavetank.sim.scenario.yaml.YamlNode;
 
 /**
- * Parser for the one-line form of a timeline entry, used by the shell and {@code ctl}:
+ * Parses the one-line form of a timeline entry, which the interactive shell and the {@code wavetank ctl} command use:
  * {@code kill leader of ORDERS --for 10s}, {@code partition n1 n2 --from n3}, {@code nats stream report},
  * {@code advance 5s}, {@code until ORDERS has a leader within 20s}.
  *
  * <p>A line consists of a verb, a target and {@code --key value} options, in which hyphens replace the spaces of a key.
- * The line is converted to the equivalent YAML map and then parsed like an entry in a file.
+ * The line is converted to the equivalent YAML map and then parsed like an entry in a scenario file.
  */
 public final class ActionLineParser {
     /**
@@ -53,7 +53,7 @@ public final class ActionLineParser {
     private static final Pattern WITHIN = Pattern.compile("\\s+within\\s+(\\S+)\\s*$");
     private static final Pattern ARROW = Pattern.compile("->");
 
-    /** Verbs that exist only in the one-line form, mapped to their keys in a file. */
+    /** Verbs that exist only in the one-line form, mapped to the equivalent keys in a scenario file. */
     private static final Map<String, String> VERB_ALIASES =
             ImmutableMap.of("advance", "wait", "until", "when", "nats", "run");
 
@@ -61,7 +61,8 @@ public final class ActionLineParser {
     private static final List<String> VERBATIM_VERBS = List.of("nats", "run", "show", "explain", "mark", "api");
 
     /**
-     * The map key of an action's positional argument, for actions where it is not {@code target} or {@code servers}.
+     * The YAML key for an action's positional argument, by verb. Actions that are not listed use {@code target} or
+     * {@code servers}.
      */
     private static final Map<String, String> POSITIONAL_KEYS =
             ImmutableMap.of("partition", "groups", "drop", "messages", "add server", "name");
@@ -206,8 +207,8 @@ public final class ActionLineParser {
     }
 
     /**
-     * Parses {@code VERB TARGET --key value …}. Entry-level keys go into the entry's map and all others into the
-     * action's.
+     * Parses {@code VERB TARGET --key value …}. Options of the timeline entry, such as {@code --for}, go into the
+     * entry's map; all other options go into the action's map.
      */
     private YamlNode parseWithOptions(String verb, int verbEnd) {
         Matcher option = OPTION.matcher(text);

@@ -21,8 +21,8 @@ import wavetank.sim.scenario.yaml.NodeParsers;
 import wavetank.sim.scenario.yaml.ParsedFields;
 
 /**
- * The table of all action keys. Process and clock actions are defined here; network, disk and operator actions have
- * their own classes.
+ * Defines the YAML keys of all timeline actions, with their parsers. Process and clock actions are defined here;
+ * network, disk and operator actions are collected from their own classes.
  */
 final class ActionParser {
     private static final Key<CrashPoint> DURING = Key.optional(

@@ -15,7 +15,10 @@ import wavetank.sim.scenario.yaml.MapParser;
 import wavetank.sim.scenario.yaml.NodeParsers;
 import wavetank.sim.scenario.yaml.ParsedFields;
 
-/** Parser for disk fault actions. Their target key is {@code servers}. */
+/**
+ * Parser for disk fault actions. These actions select servers with the key {@code servers}, whereas other actions use
+ * {@code target}.
+ */
 final class DiskActionParser {
     /** A region of a file, with a record number if the region is a single record. */
     private record FilePosition(FileRegion region, OptionalLong record) {}

@@ -22,7 +22,7 @@ import wavetank.sim.scenario.topology.LatencySpec;
 import wavetank.sim.scenario.yaml.YamlNode;
 import wavetank.sim.scenario.yaml.YamlWriter;
 
-/** Writer that formats faults in the syntax that {@link ActionParser} parses. */
+/** Converts faults to YAML in the syntax that {@link ActionParser} parses. */
 public final class FaultWriter {
     /** The ordered key-value pairs of a YAML flow mapping, such as <code>{at: 10s, kill: n1}</code>. */
     private static final class FlowMap {

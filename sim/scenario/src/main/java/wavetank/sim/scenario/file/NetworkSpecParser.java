@@ -136,8 +136,8 @@ final class NetworkSpecParser {
     }
 
     /**
-     * Rejects a nonzero duplicate or reorder probability, which TCP cannot exhibit. {@code suffix} ends the error
-     * message.
+     * Rejects a nonzero duplicate or reorder probability, because TCP never duplicates or reorders messages.
+     * {@code suffix} is appended to the error message.
      */
     private static void rejectOnTcp(
             String link, Key<Double> key, OptionalDouble fraction, YamlNode value, String suffix) {

@@ -25,7 +25,10 @@ import wavetank.sim.scenario.yaml.YamlNode;
  * has been parsed.
  */
 final class ReferenceChecker {
-    /** Text that identifies a restore command, which creates streams whose names appear only in the backup. */
+    /**
+     * Text that identifies a restore command. Such a command can create a stream with any name, because the name is
+     * read from the backup.
+     */
     private static final String RESTORE = " restore ";
 
     private final ParseContext context;
@@ -173,8 +176,8 @@ final class ReferenceChecker {
     }
 
     /**
-     * Checks a stream or consumer name. A name that appears in a command is accepted, because the command may create
-     * it.
+     * Checks that a stream or consumer is declared. An undeclared name is accepted if a command in the timeline
+     * mentions it or restores a backup, because that command may create the stream or consumer.
      */
     private void checkAsset(NameKind kind, String name, String displayName) {
         context.defer(
@@ -251,8 +254,9 @@ final class ReferenceChecker {
     }
 
     /**
-     * Returns whether a matching timeline entry precedes the location. All entries precede a location outside the
-     * timeline, and an entry precedes its own expectations.
+     * Returns whether a timeline entry that matches the predicate comes before the location in the file. If the
+     * location is outside the timeline, every entry counts as earlier. If it is in an entry's {@code expect} list, that
+     * entry also counts as earlier.
      */
     private boolean isPrecededBy(Scenario scenario, SourceLocation location, Predicate<TimelineEntry> predicate) {
         Optional<ParseContext.Span> enclosing = context.entrySpans().stream()

@@ -50,8 +50,8 @@ public final class ScenarioReader {
     }
 
     /**
-     * Collects the default account, entry spans and labels, which may be used before they are declared. Errors are
-     * reported later, by the main pass.
+     * Records what the main parsing pass needs in advance: the default account, the source range of each timeline
+     * entry, and the labels declared with {@code as}. Invalid input is ignored here and reported by the main pass.
      */
     private static void prescan(YamlNode root) {
         ParseContext context = root.context();

@@ -19,8 +19,8 @@ import wavetank.sim.scenario.topology.ServerConfig;
 import wavetank.sim.scenario.topology.ServerProfile;
 
 /**
- * Writer that formats a scenario's topology, network, streams and workloads as commented YAML. It omits the timeline
- * and the sections after it.
+ * Formats a scenario's topology, network, streams and workloads as YAML with comments. It omits the timeline and the
+ * sections after it.
  */
 public final class ScenarioWriter {
     private static final int WIDTH = 118;

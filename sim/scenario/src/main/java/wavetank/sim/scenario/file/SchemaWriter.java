@@ -11,8 +11,8 @@ import wavetank.sim.scenario.yaml.Key;
 import wavetank.sim.scenario.yaml.NodeSchema;
 
 /**
- * Generator of the JSON Schema (draft 07) for scenario files, derived from the parser's key tables. The schema is more
- * lenient than the parser: it checks keys, keywords and ranges, but not the syntax inside strings.
+ * Generates the JSON Schema (draft 07) for scenario files from the parser's key definitions. The schema is more lenient
+ * than the parser: it checks keys, keywords and ranges, but not the syntax inside strings.
  */
 public final class SchemaWriter {
     private final JsonGenerator json;

@@ -13,7 +13,7 @@ import wavetank.sim.scenario.yaml.NodeParser;
 import wavetank.sim.scenario.yaml.NodeParsers;
 import wavetank.sim.scenario.yaml.ParsedFields;
 
-/** Parser for a {@code config} map, at the top level or in one server. */
+/** Parser for a {@code config} map, either at the top level of the scenario file or in the definition of one server. */
 final class ServerConfigParser {
     private static final Key<Sync> SYNC_INTERVAL = Key.optional(
             "sync_interval",

@@ -36,8 +36,8 @@ import wavetank.sim.scenario.yaml.ParsedFields;
 import wavetank.sim.scenario.yaml.YamlNode;
 
 /**
- * Parser for the {@code streams} section. Keys that are named as in the JetStream API map directly to the stream
- * configuration.
+ * Parser for the {@code streams} section. A key that has the same name as a JetStream API field sets that field of the
+ * stream configuration.
  */
 final class StreamSpecParser {
     /** A stream configuration key and the setter for its value. */

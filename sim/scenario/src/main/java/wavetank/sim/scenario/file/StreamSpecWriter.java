@@ -23,10 +23,7 @@ import wavetank.sim.scenario.StreamSpec;
 import wavetank.sim.scenario.text.DurationFormat;
 import wavetank.sim.scenario.text.SizeFormat;
 
-/**
- * Writer that formats streams and consumers in the syntax that {@link StreamSpecParser} parses. Default values are
- * omitted.
- */
+/** Formats streams and consumers in the syntax that {@link StreamSpecParser} parses. Default values are omitted. */
 final class StreamSpecWriter {
     /** A key and the function that formats its value. An empty result omits the key. */
     private record KeyWriter(String key, Function<StreamConfig, String> formatter) {}

@@ -135,8 +135,8 @@ final class TimelineParser {
     }
 
     /**
-     * Rejects an entry that cannot end before the run does. Time spent waiting for conditions is unknown and not
-     * counted.
+     * Rejects an entry whose earliest possible end is after the end of the run. That time excludes waiting for
+     * {@code when} conditions, whose duration is not known in advance.
      */
     private static void checkEnd(YamlNode item, long earliestMicros) {
         item.context().defer(item.location(), scenario -> {

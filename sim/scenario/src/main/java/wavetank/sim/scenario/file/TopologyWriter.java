@@ -19,10 +19,7 @@ import wavetank.sim.scenario.yaml.YamlNode;
 import wavetank.sim.scenario.yaml.YamlReader;
 import wavetank.sim.scenario.yaml.YamlWriter;
 
-/**
- * Writer that formats a scenario's servers and accounts as YAML, so that the scenario does not depend on configuration
- * files.
- */
+/** Formats a scenario's servers and accounts as YAML, so that the scenario does not depend on configuration files. */
 public final class TopologyWriter {
     private static final List<String> REPLACED_KEYS = List.of("servers", "cluster", "clusters", "accounts", "user");
 

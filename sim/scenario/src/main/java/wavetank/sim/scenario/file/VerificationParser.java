@@ -31,7 +31,11 @@ import wavetank.sim.scenario.yaml.ParseContext;
 import wavetank.sim.scenario.yaml.ParsedFields;
 import wavetank.sim.scenario.yaml.YamlNode;
 
-/** Parser for the {@code nemesis}, {@code settle}, {@code checks}, {@code allow} and {@code expect} sections. */
+/**
+ * Parser for the sections that stress and verify a run: {@code nemesis} (random faults), {@code settle} (recovery at
+ * the end of the run), {@code checks} (invariant checker settings), {@code allow} (tolerated invariant violations) and
+ * {@code expect}.
+ */
 final class VerificationParser {
     private static final Pattern BEFORE_END = Pattern.compile("\\s*(\\S+)\\s+before\\s+end\\s*");
 

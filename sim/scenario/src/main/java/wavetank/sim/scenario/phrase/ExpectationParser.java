@@ -22,8 +22,8 @@ public final class ExpectationParser {
     private static final Pattern IN_SEEDS = Pattern.compile("(.*?)\\s+in at least (\\S+?)\\s*% of seeds\\s*");
 
     /**
-     * The phrase patterns, compiled once. A match yields a function that takes the {@link TemplateParser}, because each
-     * file has its own.
+     * The patterns of all expectation phrases, compiled once and shared. Each scenario file has its own
+     * {@link TemplateParser}, so a match returns a function that builds the expectation from that parser.
      */
     private static final List<PhrasePattern<Function<TemplateParser, Expectation>>> PHRASES = new ArrayList<>();
 
@@ -82,12 +82,15 @@ public final class ExpectationParser {
         PHRASES.add(PhrasePattern.of(syntax, slots -> templates -> factory.apply(slots)));
     }
 
-    /** Adds a pattern whose only slot is a template. */
+    /** Adds a pattern with a single variable part, which is parsed as a {@link TextTemplate}. */
     private static void addWithTemplate(String syntax, Function<TextTemplate, Expectation> factory) {
         PHRASES.add(PhrasePattern.of(syntax, slots -> templates -> factory.apply(slots.read(0, templates::parse))));
     }
 
-    /** Parses an expectation. A YAML pair must be passed as {@code key: value}. */
+    /**
+     * Parses an expectation. If YAML parsed the expectation as a key-value pair, the caller must join the two into the
+     * string {@code key: value}.
+     */
     public Expectation parse(String text) {
         Matcher inSeeds = IN_SEEDS.matcher(text);
         if (inSeeds.matches()) {

@@ -45,7 +45,10 @@ public final class NameParser {
         return text;
     }
 
-    /** Parses a group reference: {@code ORDERS}, {@code ORDERS > WORK} or {@code meta}. */
+    /**
+     * Parses a reference to a Raft group: a stream ({@code ORDERS}), a consumer ({@code ORDERS > WORK}) or the meta
+     * group ({@code meta}).
+     */
     public static GroupRef group(String text) {
         int separatorIndex = text.indexOf('>');
         if (separatorIndex < 0) {

@@ -62,7 +62,9 @@ public record TemplateParser(Predicate<String> isLabel) {
         return new NatsCommandLine(parse(text), arguments(words.subList(1, words.size())));
     }
 
-    /** Splits a line into unquoted arguments and parses each one. */
+    /**
+     * Splits a line into arguments by shell quoting rules, removes the quotes, and parses each argument as a template.
+     */
     public List<TextTemplate> parseArguments(String text) {
         return arguments(ShellWords.split(text));
     }

@@ -108,7 +108,8 @@ public final class DurationFormat {
     }
 
     /**
-     * Formats a duration truncated to exactly three decimals, for aligned columns: {@code 24.010s}, {@code 1m7.304s}.
+     * Formats a duration with exactly three decimal places, truncated to milliseconds, for aligned columns:
+     * {@code 24.010s}, {@code 1m7.304s}.
      */
     public static String formatMillis(long micros) {
         if (micros < 0) {

@@ -67,8 +67,8 @@ public final class SizeFormat {
     }
 
     /**
-     * Formats a size rounded as by the {@code nats} CLI, with one decimal below 10: {@code 13 MiB}, {@code 1.5 KiB},
-     * {@code 512 B}.
+     * Formats a size with the same rounding as the {@code nats} CLI, which shows one decimal place if the number is
+     * less than 10: {@code 13 MiB}, {@code 1.5 KiB}, {@code 512 B}.
      */
     public static String formatRounded(long bytes) {
         String[] names = {"B", "KiB", "MiB", "GiB", "TiB", "PiB", "EiB"};

@@ -5,10 +5,11 @@ import java.util.OptionalDouble;
 import java.util.OptionalLong;
 
 /**
- * Network link settings. An empty value is inherited from the next more general rule. Probabilities are per message,
- * from 0 to 1.
+ * Network link settings. An empty value is inherited from a more general rule: a rule for a pair of servers inherits
+ * from the route or gateway rule. Probabilities are per message, from 0 to 1.
  *
- * @param reorder probability that a message is delayed by a second latency sample
+ * @param reorder probability that a message gets an additional random delay, drawn from the latency distribution,
+ *     so that later messages can arrive before it
  * @param bandwidth bytes per second
  * @param capacity maximum number of queued messages
  */

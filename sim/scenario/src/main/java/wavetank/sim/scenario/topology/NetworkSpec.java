@@ -5,7 +5,10 @@ import static wavetank.core.kernel.Micros.MILLISECOND;
 import java.util.List;
 import wavetank.sim.scenario.text.Keyword;
 
-/** The network settings of a scenario. {@code route}, {@code gateway} and {@code client} include their defaults. */
+/**
+ * The network settings of a scenario. In {@code route}, {@code gateway} and {@code client}, unset values have already
+ * been replaced with their defaults.
+ */
 public record NetworkSpec(
         Transport transport, LinkRule route, LinkRule gateway, LinkRule client, List<PairRule> pairs) {
     /** The delivery semantics of server-to-server links. */

@@ -10,7 +10,8 @@ import wavetank.sim.scenario.text.DurationFormat;
  * Simulated nats-server options, named as in the server's configuration file. An empty value means that the option is
  * not set.
  *
- * @param uniqueTag a tag prefix such as {@code az:}
+ * @param uniqueTag a tag prefix, such as {@code az:}; the replicas of a stream must be on servers with different
+ *     tags for this prefix
  * @param metaCompact number of meta log entries that triggers a snapshot
  * @param metaCompactSize size of the meta log, in bytes, that triggers a snapshot
  */

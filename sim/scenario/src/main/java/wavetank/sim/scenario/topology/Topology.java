@@ -44,7 +44,7 @@ public record Topology(List<Cluster> clusters) {
         }
     }
 
-    /** The client and monitoring ports. An empty port is derived from the server's index in the topology. */
+    /** The client and monitoring ports. If a port is not set, it is derived from the server's index in the topology. */
     public record Ports(OptionalInt clients, OptionalInt monitoring) {
         public static final Ports NONE = new Ports(OptionalInt.empty(), OptionalInt.empty());
     }

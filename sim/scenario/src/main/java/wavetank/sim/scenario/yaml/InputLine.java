@@ -17,8 +17,8 @@ import org.snakeyaml.engine.v2.nodes.Tag;
 import wavetank.sim.scenario.ScenarioException;
 
 /**
- * A line of interactive input from which YAML nodes with source locations can be built. This lets the file parsers
- * process the line and report errors at the right column.
+ * A line of interactive input from which YAML nodes with source locations can be built. This lets the scenario file
+ * parsers process the line and report errors at the right column.
  */
 public final class InputLine {
     private static final String YAML_START_CHARS = "[{\"'";

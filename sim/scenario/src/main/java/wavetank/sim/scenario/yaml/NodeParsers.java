@@ -33,8 +33,8 @@ public final class NodeParsers {
     }
 
     /**
-     * Returns a parser that obtains its delegate only when used. Most files use few sections, and initializing all
-     * parsers would slow down startup.
+     * Returns a parser that obtains its delegate only when used. Most scenario files use only a few sections, and
+     * initializing the parsers for all sections would slow down startup.
      */
     public static <T> NodeParser<T> lazy(Supplier<NodeParser<T>> parser) {
         return new NodeParser<>() {
@@ -128,7 +128,10 @@ public final class NodeParsers {
         return choice(kind, keywords);
     }
 
-    /** Returns a parser for the keys of the given map. */
+    /**
+     * Returns a parser that accepts any key of {@code keywords} and returns the corresponding value. {@code kind} names
+     * the value in error messages.
+     */
     public static <T> NodeParser<T> choice(String kind, Map<String, T> keywords) {
         List<String> names = List.copyOf(keywords.keySet());
         return of(value -> parseChoice(kind, keywords, value), new NodeSchema.Text(names, List.of()));
@@ -152,7 +155,7 @@ public final class NodeParsers {
         return of(value -> parseItems(itemParser, value.list()), new NodeSchema.ListOf(itemParser.schema()));
     }
 
-    /** Returns a parser for a list that also accepts a single item. */
+    /** Returns a parser that accepts either a list or a single item, which it treats as a list of one. */
     public static <T> NodeParser<List<T>> oneOrMore(NodeParser<T> itemParser) {
         return of(
                 value -> parseItems(itemParser, value.isList() ? value.list() : List.of(value)),

@@ -31,7 +31,7 @@ public final class ParsedFields {
         patternFields.add(new PatternField(key, value, parsed));
     }
 
-    /** Returns the map node, or the shorthand value that replaced it. */
+    /** Returns the map node or, if the file gives a shorthand value instead of a map, the node of that value. */
     public YamlNode node() {
         return node;
     }

@@ -37,9 +37,9 @@ final class AdministrationDocsTest {
     /**
      * Maps a sample to the alternative output that some seeds produce.
      *
-     * <p>{@code 9-stream-info}: the new replica catches up at once, because its Raft node already exists when the
-     * leader's add-peer entry arrives. A real server is still creating the node then, and learns of the leader one
-     * heartbeat later.
+     * <p>{@code 9-stream-info}: the new replica catches up immediately, because its Raft node already exists when the
+     * leader's add-peer entry arrives. A real server is still creating the node at that point, and discovers the leader
+     * one heartbeat later.
      *
      * <p>{@code 6-meta-step-down-supercluster}: the votes cross the gateways faster than the old leader's last entries.
      * The new leader gets its first responses from the other clusters only with the next heartbeat, and the CLI's polls
@@ -72,8 +72,8 @@ final class AdministrationDocsTest {
     }
 
     /**
-     * Matches a header such as {@code $ 2: nats server report jetstream}, which selects the output of the command's
-     * second execution.
+     * Matches a sample's header line, such as {@code $ 2: nats server report jetstream}, which selects the output of
+     * the command's second execution.
      */
     private static final Pattern COMMAND = Pattern.compile("\\$ (\\d): (.*)\n");
 

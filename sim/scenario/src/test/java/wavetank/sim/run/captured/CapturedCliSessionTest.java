@@ -18,9 +18,10 @@ import wavetank.sim.testdata.GoldenFiles;
  * and its output is compared except for times, IDs and request counters.
  *
  * <p>Each session is a file in the test resource directory {@code run/session}. A line is a time in seconds followed by
- * {@code ! kill server}, {@code $ capture : command} or, for output that is not compared, {@code ~ capture : command}.
- * A command that prompts is followed by {@code < answers}. Each seed was chosen so that the simulator picks the same
- * replacement peers and leaders as in the capture.
+ * a fault, such as {@code ! kill SERVER}, or by {@code $ CAPTURE : COMMAND}, where {@code CAPTURE} names the file with
+ * the expected output. With {@code ~} instead of {@code $}, the output is not compared. A command that prompts is
+ * followed by {@code < ANSWERS}. Each seed was chosen so that the simulator picks the same replacement peers and
+ * leaders as in the capture.
  */
 final class CapturedCliSessionTest {
     /** Delay between cluster startup and the first command. */

@@ -68,7 +68,12 @@ public final class CapturedResponseChecker {
         softly.assertAll();
     }
 
-    /** Sends one message of a fast batch and returns everything that the client received since the previous one. */
+    /**
+     * Sends one message of a fast batch publish and returns everything that the client has received since the previous
+     * message.
+     *
+     * @param message the subject and the variable part of the reply subject, separated by an at sign
+     */
     private String sendFastBatchMessage(String message, Headers headers, String body) {
         String[] parts = message.split("@");
         flowClient.publish(

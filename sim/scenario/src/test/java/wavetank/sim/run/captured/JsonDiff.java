@@ -18,8 +18,8 @@ import tools.jackson.databind.node.ObjectNode;
  * Compares two JSON responses field by field, masking IDs, times, durations and counters that depend on earlier
  * activity.
  *
- * <p>Each value counts as a field, and so does the key order of each object. Servers, streams and consumers in an array
- * are matched by name.
+ * <p>For {@link #fieldCount()}, each leaf value counts as one field, and so does the key order of each object. Servers,
+ * streams and consumers in an array are matched by name.
  */
 public final class JsonDiff {
     private static final String ANY_NUMBER = "<N>";
@@ -65,7 +65,10 @@ public final class JsonDiff {
                     + "|committed|applied|pindex|term|pterm|last_replicated_index|cache_hit_rate|pending_size"
                     + "|inbound_connections|n\\d-c\\d|num_(subscriptions|removes|matches|inserts|cache)|(max|avg)_fanout");
 
-    /** Arrays of names in hash order. */
+    /**
+     * Matches the paths of arrays whose order is arbitrary, because the server builds them by iterating over a hash
+     * map.
+     */
     private static final Pattern UNORDERED = Pattern.compile("\\.(accounts|missing)$");
 
     private static final Pattern WAL = Pattern.compile(".*\\.wal\\.\\w+");

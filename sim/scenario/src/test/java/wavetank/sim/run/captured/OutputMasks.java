@@ -7,11 +7,17 @@ import java.util.regex.Pattern;
 
 /** Masks the parts of {@code nats} CLI output that vary between runs. */
 public final class OutputMasks {
-    /** Lines whose order is arbitrary: hash order, or simultaneous reports from several servers. */
+    /**
+     * Matches lines whose order is arbitrary, because they come from iterating over a hash map or from several servers
+     * that respond at the same time.
+     */
     private static final Pattern ANY_ORDER = Pattern.compile("(Nats-[\\w-]+|Kind): |<clock> \\[|"
             + "│ n\\d-c\\d\\*? │|Replica: |(<id> )?n\\d-c\\d (rtt=|<measure>)|<clock> Nats server '|│ │ │ │ <gateway>");
 
-    /** The traffic of the CLI's own connection, which depends on the length of counters and on timing. */
+    /**
+     * Matches the traffic statistics of the CLI's own connection, which vary with timing and with the number of digits
+     * in the counters that it receives.
+     */
     private static final String CLI_CONNECTION_TRAFFIC =
             "(│ \\$SYS +│ +\\S+ +)(?:│ +\\d+ +){2}(?:│ +[\\d.]+ \\w+ +){2}│ +\\d+ +";
 
@@ -91,7 +97,7 @@ public final class OutputMasks {
                 .replaceAll("CPU [\\d.]+|cpu=\\d+|mem=\\d+|subscriptions=\\d+", "<measure>");
     }
 
-    /** Masks the names of leaders and replicas, for sessions that do not pin the placement. */
+    /** Masks the names of leaders and replicas, for CLI sessions that do not specify which servers host them. */
     public static List<String> maskPlacement(List<String> lines) {
         return sortUnorderedBlocks(lines.stream()
                 .map(line -> line.replaceAll("^(Leader|Replica): n\\d-c1", "$1: <server>"))

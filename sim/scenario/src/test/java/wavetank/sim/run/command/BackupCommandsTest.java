@@ -64,7 +64,7 @@ final class BackupCommandsTest {
                 .contains("Sent 1 chunks\n", "Messages: 10\n");
     }
 
-    /** The checker must accept restored messages that no client of this run published. */
+    /** The invariant checker must accept restored messages that no client of this run published. */
     @Test
     void scenarioCanStartFromBackup(@TempDir Path folder) {
         fillAndBackUp(folder);
@@ -83,8 +83,8 @@ final class BackupCommandsTest {
     }
 
     /**
-     * The restored consumer keeps its position, so the checker must accept that most messages are never delivered in
-     * this run.
+     * The restored consumer keeps its position, so the invariant checker must accept that most messages are never
+     * delivered in this run.
      */
     @Test
     void restoringPartlyConsumedStreamViolatesNoInvariant(@TempDir Path folder) {

@@ -17,7 +17,10 @@ import wavetank.sim.cluster.client.SimClient;
 import wavetank.sim.run.ClusterFixture;
 import wavetank.sim.scenario.GroupRef;
 
-/** Tests the status messages that waiting pull requests receive when the consumer's leader goes away. */
+/**
+ * Tests the status messages that waiting pull requests receive when the consumer is deleted, or its leader changes or
+ * stops.
+ */
 final class WaitingPullsTest {
     private static final String SCENARIO = ClusterFixture.FIVE_SERVERS
             + """
@@ -90,8 +93,8 @@ final class WaitingPullsTest {
     }
 
     /**
-     * Across gateways, a disconnect is not known immediately. A message can still be delivered to the client and then
-     * stay pending.
+     * A server in another cluster does not detect a client's disconnect immediately. Until it does, the consumer can
+     * still deliver a message to that client, and the message remains unacknowledged.
      */
     @ParameterizedTest
     @CsvSource({"1, 1", "3, 0"})

@@ -10,8 +10,8 @@ import wavetank.sim.scenario.ScenarioException;
 import wavetank.sim.scenario.file.ScenarioReader;
 
 /**
- * Tests file corruption, which a server detects at its next start. The NATS profiles accept the damaged state; the
- * {@code textbook} profile repairs it.
+ * Tests file corruption, which a server detects at its next start. The profiles that model NATS releases keep running
+ * with the damaged state; the {@code textbook} profile repairs it.
  */
 final class DiskFaultTest {
     private static final String BIT_FLIP_SCENARIO =
@@ -107,8 +107,8 @@ final class DiskFaultTest {
     }
 
     /**
-     * A stream that lost its tail assigns sequences that the consumer has already delivered. Only versions after 2.12.1
-     * rewind the consumer (NATS {@code reconcileStateWithStream}).
+     * A stream that has lost its newest messages reuses sequence numbers that the consumer has already delivered. Only
+     * versions after 2.12.1 rewind the consumer (NATS {@code reconcileStateWithStream}).
      */
     @Test
     void consumerReceivesMessagesThatReuseLostSequences() {

@@ -10,7 +10,10 @@ import wavetank.sim.cluster.SimServer;
 import wavetank.sim.run.ClusterFixture;
 import wavetank.sim.run.CompletedRun;
 
-/** Tests the network faults available in scenario files. */
+/**
+ * Tests the network faults available in scenario files. A {@code clog} fault holds a server's messages until the fault
+ * ends; a {@code swizzle} fault does so for several servers, starting and ending at random times.
+ */
 final class NetworkFaultTest {
     private static final String HEAVY_LOAD_SCENARIO =
             """
@@ -96,7 +99,10 @@ final class NetworkFaultTest {
                 """);
     }
 
-    /** The publisher and the stream are both on n1, so only the client connection can separate them. */
+    /**
+     * The publisher is connected to n1, which also hosts the stream, so only a fault on the client connection can delay
+     * publishes.
+     */
     @Test
     void isolatedServerLosesClientsUnlessTheyAreKept() {
         String scenarioTemplate = HEAVY_LOAD_SCENARIO.replace("replicas: 3", "replicas: 1")
@@ -117,8 +123,8 @@ final class NetworkFaultTest {
     }
 
     /**
-     * The clients lose their connections and reconnect to another server after 2 s. When n1 returns with a higher term,
-     * a publish can find no leader.
+     * The clients lose their connections and reconnect to another server after 2 s. When n1 rejoins with a higher term,
+     * it forces an election, during which publishes can fail.
      */
     @Test
     void clientsOfResetServerReconnectElsewhere() {
@@ -194,7 +200,10 @@ final class NetworkFaultTest {
                 .doesNotContain("Inaccessib");
     }
 
-    /** n1 stays partitioned and its replica lags. The other servers must elect a leader and make progress. */
+    /**
+     * The {@code core} setting lists the servers whose faults are undone at the end of the run, so n1 stays partitioned
+     * and its replica lags. The other servers must elect a leader and make progress.
+     */
     @Test
     void serversOutsideCoreAreNotHealed() {
         String yaml =

@@ -20,8 +20,8 @@ import wavetank.sim.run.ScenarioRun;
 import wavetank.sim.scenario.file.ScenarioReader;
 
 /**
- * Runs workloads and administrative commands under a nemesis and checks that the {@code textbook} profile violates no
- * invariant. A failure message contains the shrunk scenario file.
+ * Runs workloads and administrative commands while random faults are injected, and checks that the {@code textbook}
+ * server profile violates no invariant. A failure message contains the scenario file, as minimized by jqwik.
  */
 class AdministrationUnderFaultsTest {
     /**
@@ -133,7 +133,7 @@ class AdministrationUnderFaultsTest {
         assertThat(outcome.failures()).isEmpty();
     }
 
-    /** Scaling during a move would add a third set of peers, which belongs to neither the source nor the target. */
+    /** Scaling while the stream is moving would create a third set of peers, in addition to the old and the new one. */
     @Test
     void movingStreamCannotBeScaled() {
         CompletedRun outcome = CompletedRun.run(

@@ -47,7 +47,7 @@ final class AccountLimitsTest {
         assertThat(outcome.output("api $JS.API.STREAM.NAMES")).contains("ORDERS", "RETURNS");
     }
 
-    /** Vote counts are available only for groups that the scenario can name. */
+    /** Vote counts are available only for Raft groups in the scenario's first account. */
     @Test
     void electionsInOtherAccountsAreLoggedWithoutVoteCounts() {
         CompletedRun outcome = CompletedRun.run(
@@ -86,7 +86,7 @@ final class AccountLimitsTest {
                 .contains("10002");
     }
 
-    /** Two 40 kB messages with three replicas exceed 200 kB. */
+    /** Two 40 kB messages, each stored on three replicas, exceed the account's limit of 200 kB. */
     @Test
     void everyReplicaCountsTowardAccountLimit() {
         ClusterFixture fixture = ClusterFixture.start(scenario("max_file: 200KB", ""), 1);
@@ -104,7 +104,7 @@ final class AccountLimitsTest {
      */
     @Test
     void streamUpdateIsLimitedByServerCapacity() {
-        // 10 GiB of file storage, 1 GiB of memory
+        // Each server has 10 GiB of file storage and 1 GiB of memory.
         ClusterFixture fixture =
                 ClusterFixture.start("scenario: server capacity\nclusters: [{name: C1, servers: 3}]\n", 1);
         String updateSubjectPrefix = "$JS.API.STREAM.UPDATE.";

@@ -195,8 +195,8 @@ final class AdvisoryEventsTest {
     }
 
     /**
-     * As on real servers, a replicated stream publishes an audit advisory for the removal although no client requested
-     * it. A single-replica stream does not.
+     * When an acknowledged message is removed from a work queue, a replicated stream publishes an API audit advisory
+     * although no client requested the removal. A single-replica stream does not. Real servers behave the same way.
      */
     @Test
     void workQueueRemovalIsAudited() {
@@ -255,7 +255,7 @@ final class AdvisoryEventsTest {
         }
     }
 
-    /** The fields match a capture from a server with a full file system. */
+    /** The fields match those of an advisory recorded from a real server whose file system was full. */
     @Test
     void outOfStorageAdvisoryNamesTheStream() {
         fixture.nats("stream add ORDERS --subjects orders.> --replicas 5 --defaults");

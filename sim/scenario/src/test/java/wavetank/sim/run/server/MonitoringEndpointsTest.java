@@ -204,7 +204,7 @@ final class MonitoringEndpointsTest {
                 .doesNotContain("subscriptions_list");
     }
 
-    /** A real server ignores the body too. */
+    /** A real server also ignores the body of an IDZ request. */
     @ParameterizedTest
     @ValueSource(strings = {"{", "{\"server_name\":\"unknown\"}"})
     void idzIgnoresRequestBody(String body) {
@@ -213,8 +213,8 @@ final class MonitoringEndpointsTest {
     }
 
     /**
-     * Observed on real servers with the same streams and consumers. The requester's inbox adds one subscription to the
-     * system account.
+     * The expected counts were observed on real servers with the same streams and consumers. The requester's inbox adds
+     * one subscription to the system account.
      */
     @ParameterizedTest
     @CsvSource(

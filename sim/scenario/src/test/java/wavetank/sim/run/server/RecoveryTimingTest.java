@@ -91,7 +91,10 @@ final class RecoveryTimingTest {
         assertThat(samples.max()).as("%s", samples).isLessThanOrEqualTo(50 * MILLISECOND);
     }
 
-    /** Real cluster: min 16.8 ms, median 19.9 ms, max 29.9 ms (40 samples); other groups up to 75 ms. */
+    /**
+     * Real cluster: min 16.8 ms, median 19.9 ms, max 29.9 ms (40 samples). Transfers in other Raft groups took up to 75
+     * ms.
+     */
     @Tag("campaign")
     @Test
     void leadershipTransferTimesMatchRealCluster() {
@@ -155,9 +158,9 @@ final class RecoveryTimingTest {
     }
 
     /**
-     * Real cluster: min 1.06 s, median 1.74 s, max 3.0 s (30 samples). Some simulated replicas are current within
-     * milliseconds, because their Raft node already exists when the leader's add-peer entry arrives. A real server is
-     * still creating the node then.
+     * Real cluster: min 1.06 s, median 1.74 s, max 3.0 s (30 samples). Some simulated replicas catch up within
+     * milliseconds, because their Raft node already exists when the leader's add-peer entry arrives. At that point, a
+     * real server is still creating the node.
      */
     @Tag("campaign")
     @Test

@@ -90,8 +90,8 @@ final class StorageLimitTest {
     }
 
     /**
-     * Replicas on full servers catch up, halt and fall behind while other faults occur. The resulting violations are
-     * waived, and there are no others.
+     * Replicas on full servers catch up, halt and fall behind while other faults occur. The resulting invariant
+     * violations are waived (counted as anomalies without failing the run), and no other violations occur.
      */
     @ParameterizedTest
     @ValueSource(ints = {3, 4, 10, 12, 21, 32})

@@ -68,7 +68,10 @@ final class AckRetentionTest {
         assertThat(messagesLine(outcome, 1)).isEqualTo("Messages: 2");
     }
 
-    /** Setup creates the consumers first; otherwise the stream would discard the messages. */
+    /**
+     * Scenario setup creates the consumers before it stores the initial messages; otherwise the stream would discard
+     * the messages.
+     */
     @Test
     void interestStreamKeepsItsInitialMessages() {
         CompletedRun outcome = CompletedRun.run(scenario(
@@ -95,8 +98,8 @@ final class AckRetentionTest {
     }
 
     /**
-     * Like a real server, a restarted replica loads its consumers from disk. The meta group can deliver the last
-     * consumer assignment later.
+     * As on a real server, a restarted replica loads its consumers from disk, because the latest consumer assignment
+     * from the meta group may arrive only later.
      */
     @Test
     void restartedReplicaKeepsMessagesWithConsumerInterest() {

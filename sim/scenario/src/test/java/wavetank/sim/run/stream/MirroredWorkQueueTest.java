@@ -18,8 +18,8 @@ import wavetank.sim.run.captured.CapturedJson;
 import wavetank.sim.scenario.GroupRef;
 
 /**
- * Tests mirrors and sources of work queue and interest streams. As observed on three real servers, the origin removes a
- * message once the mirror or source has stored it.
+ * Tests mirrors and sources of work queue and interest streams. As observed on three real servers, the origin stream
+ * removes a message once the mirror or sourcing stream has stored it.
  */
 final class MirroredWorkQueueTest {
     private final ClusterFixture fixture = ClusterFixture.start(
@@ -184,8 +184,8 @@ final class MirroredWorkQueueTest {
     }
 
     /**
-     * Observed on real servers: the consumer keeps its original start time across leader changes of the sourcing
-     * stream.
+     * Observed on real servers: the consumer that the sourcing stream creates on the work queue keeps its original
+     * start time when the sourcing stream changes leader.
      */
     @ParameterizedTest
     @ValueSource(ints = {1, 3})

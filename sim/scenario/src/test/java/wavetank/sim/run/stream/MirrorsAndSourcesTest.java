@@ -169,8 +169,9 @@ final class MirrorsAndSourcesTest {
     }
 
     /**
-     * Observed on real servers with streams and key-value buckets. Without start options, a stream that has removed its
-     * first message skips the older messages of a new source; one that still has it sources them all.
+     * Observed on real servers with streams and key-value buckets. If a source without start options is added to a
+     * stream that has removed its own first message, the stream skips the origin's older messages. A stream that still
+     * has its first message copies all of the origin's messages.
      */
     @ParameterizedTest
     @CsvSource(
@@ -195,8 +196,8 @@ final class MirrorsAndSourcesTest {
     }
 
     /**
-     * Observed on real servers: the source has learned the origin's next sequence and requests it from the new leader,
-     * although the sourcing stream has a newer message by then.
+     * Observed on real servers: the sourcing stream has recorded the origin's next sequence and resumes from it with
+     * the origin's new leader, even though the sourcing stream has stored a newer message of its own by then.
      */
     @Test
     void idleSourceLosesNothingWhenOriginLeaderDies() {
@@ -373,7 +374,7 @@ final class MirrorsAndSourcesTest {
         assertThat(directGets("O")).contains("No responders").doesNotContain("Nats-Stream");
     }
 
-    /** Real servers did not resolve the origin within 50 s either. */
+    /** Real servers also had not connected to the origin after 50 s. */
     @ParameterizedTest
     @ValueSource(strings = {"{}", "{\"api\":\"\",\"deliver\":\"x.y\"}", "{\"api\":\"$JS.hub.API\"}"})
     void externalOriginIsNotResolvedLocally(String external) {
@@ -403,8 +404,8 @@ final class MirrorsAndSourcesTest {
     }
 
     /**
-     * Real servers took 40 to 41 s in 9 of 9 attempts. The mirror sends its first request before its server has a
-     * gateway, and the second after a 30 s timeout and a 10 s backoff.
+     * On real servers, the mirror resumed after 40 to 41 s in all 9 attempts. It sends its first consumer create
+     * request before its server has a gateway connection, and the second after a 30 s timeout and a 10 s backoff.
      */
     @Test
     void singleReplicaMirrorInOtherClusterRetriesAfterRestart() {

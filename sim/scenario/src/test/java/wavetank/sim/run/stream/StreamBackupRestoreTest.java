@@ -104,8 +104,8 @@ final class StreamBackupRestoreTest {
     }
 
     /**
-     * Uses a window small enough that chunks wait for acknowledgments. Advisories are published in the same order as on
-     * real servers.
+     * Uses a flow control window so small that the server must wait for acknowledgments between chunks. Advisories are
+     * published in the same order as on real servers.
      */
     @Test
     void backupAndRestoreRoundTrip() {

@@ -137,7 +137,7 @@ final class StreamSettingsTest {
                         advisoryPrefix + "\"late\",\"reason\":\"timeout\"}");
     }
 
-    /** Twenty concurrent increments all count, and the next leader continues from their sum. */
+    /** All twenty concurrent increments are applied, and the next leader continues from their sum. */
     @Test
     void counterSurvivesLeaderFailure() {
         checker.request(
@@ -183,7 +183,10 @@ final class StreamSettingsTest {
                 .contains("10025", "\"total\":0,\"offset\":0,\"limit\":0");
     }
 
-    /** As on a real server, republished messages carry headers with their origin, and other streams can store them. */
+    /**
+     * As on a real server, republished messages carry headers that identify the original message, and other streams can
+     * store them.
+     */
     @Test
     void storedMessagesAreRepublished() {
         List<String> received = new ArrayList<>();
@@ -209,7 +212,7 @@ final class StreamSettingsTest {
                         + "Nats-Time-Stamp: .*\r\nNats-Last-Sequence: 1");
     }
 
-    /** Observed on real servers: a marker replaces the last message of a subject when it expires. */
+    /** Observed on real servers: when the last message of a subject expires, a delete marker replaces it. */
     @Test
     void expiredSubjectLeavesDeleteMarker() {
         checker.request(

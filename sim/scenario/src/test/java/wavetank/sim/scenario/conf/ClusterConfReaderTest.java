@@ -26,8 +26,8 @@ final class ClusterConfReaderTest {
     }
 
     /**
-     * Compares with the recorded results of nats-server. {@link RealServerConfTest} compares with a real nats-server
-     * binary.
+     * Checks that a sample is accepted exactly if nats-server accepted it, according to recorded results.
+     * {@link RealServerConfTest} performs the comparison with a real nats-server binary.
      */
     @ParameterizedTest
     @MethodSource("samples")

@@ -95,7 +95,10 @@ final class ScenarioFormatPageTest {
                 .contains(keywords(FaultOptions.FileKind.values()));
     }
 
-    /** Parses the first column of a section's table and expects an example of every subtype not explained in prose. */
+    /**
+     * Parses the examples in the first column of a section's table and asserts that they cover every subtype of
+     * {@code type}, except those in {@code explainedInProse}.
+     */
     private static void assertCoversAllTypes(
             String heading, Function<String, Object> parser, Class<?> type, Class<?>... explainedInProse)
             throws IOException {

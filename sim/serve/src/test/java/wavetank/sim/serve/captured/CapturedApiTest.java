@@ -12,12 +12,12 @@ import wavetank.sim.run.RunResources;
 import wavetank.sim.run.captured.JsonDiff;
 
 /**
- * Replays every captured request against simulated servers in the same state, and compares the responses field by
- * field, except for what {@link JsonDiff} masks.
+ * Replays every API request captured from real servers against simulated servers in the same state, and compares the
+ * responses field by field, except for what {@link JsonDiff} masks.
  *
- * <p>{@code exchanges/differences.txt} must list exactly the remaining differences, with reasons. Each seed was chosen
- * to match the random choices of its capture. Leaders and placements are pinned by the folder's script,
- * {@code exchanges/FOLDER.txt} (see {@link ExchangeReplay}).
+ * <p>{@code exchanges/differences.txt} must list exactly the remaining differences, with reasons. Each capture folder
+ * has a seed with which the simulator makes the same random choices as the real servers did, and a script,
+ * {@code exchanges/FOLDER.txt}, that forces the same leaders and placements (see {@link ExchangeReplay}).
  */
 final class CapturedApiTest {
     private static final double MIN_MATCHING_PERCENT = 99;

@@ -86,7 +86,10 @@ final class CapturedRealCliTest {
     /** Maximum number of retries of an interactive command. A busy machine can lose a keystroke. */
     private static final int MAX_RETRIES = 4;
 
-    /** An exit status above this value encodes a signal. The captures record 0 in that case. */
+    /**
+     * An exit status above this value means that a signal terminated the process. The captures record status 0 in that
+     * case.
+     */
     private static final int SIGNAL_EXIT_BASE = 128;
 
     @TempDir

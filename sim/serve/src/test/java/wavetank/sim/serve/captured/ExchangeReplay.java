@@ -47,8 +47,9 @@ import wavetank.sim.serve.ServedRun;
  */
 final class ExchangeReplay {
     /**
-     * Default age of the simulated cluster at the first request. The captured clusters were about 2 s old; the
-     * simulated one is about 2 s past a periodic snapshot check, which has no effect on an empty cluster.
+     * Default age in µs of the simulated cluster at the first request. The captured clusters were about 2 s old. The
+     * simulated cluster is about 2 s past one of its periodic checks for whether to write a snapshot, so the next check
+     * occurs at the same time as in the capture. The earlier check has no effect on an empty cluster.
      */
     private static final long AGE_AT_START = 62_300 * MILLISECOND;
 
@@ -62,7 +63,10 @@ final class ExchangeReplay {
     private static final long DELIVERY_GRACE = 20 * MILLISECOND;
     private static final String APP = "APP";
 
-    /** Actions of variable duration. All later lines are delayed by the time they take. */
+    /**
+     * Script actions that wait for a condition (see {@link #applyAction}). All later lines are delayed by the time that
+     * they take.
+     */
     private static final Set<String> BLOCKING_ACTIONS = Set.of("current", "lead");
 
     /** Runs captured commands with the real CLI over sockets, instead of replaying their requests. */
@@ -183,7 +187,10 @@ final class ExchangeReplay {
         }
     }
 
-    /** Applies an action. The real CLI changes the timing, so with it a failed action is reported instead of thrown. */
+    /**
+     * Applies an action. When the real CLI is used, the timing differs from the capture, so a failure is reported to
+     * the {@link CliDriver} instead of thrown.
+     */
     private void applyOrReport(String action) {
         try {
             applyAction(action);
@@ -395,8 +402,8 @@ final class ExchangeReplay {
     }
 
     /**
-     * Returns the responses to compare. The CLI stops waiting once enough servers have responded to a ping, so later
-     * responses were not captured.
+     * Returns the responses to compare. For some pings, only those from servers that also responded in the capture are
+     * returned, because the CLI stopped waiting before the other responses arrived.
      */
     private static JsonNode responsesOfCapturedServers(ResponseCollector responses, JsonNode exchange, String path) {
         List<JsonNode> nodes = new ArrayList<>();
@@ -424,13 +431,16 @@ final class ExchangeReplay {
      * <ul>
      *   <li>{@code kill, start, stop, pause, resume, wipe, restart, lame-duck} followed by servers
      *   <li>{@code place servers leader|-}, {@code place none}: set or clear the placement and leader override
-     *   <li>{@code lead group server}: make the server the group's leader
-     *   <li>{@code publish server subject count size}: publish and wait for PubAcks; {@code publish-async} does not wait
+     *   <li>{@code lead group server}: make the server the leader of the group
+     *   <li>{@code publish server subject count size}: publish and wait for PubAcks; {@code publish-async} does not
+     *       wait
+     *   <li>{@code pull server stream consumer count mode}: fetch messages, and acknowledge them if mode is
+     *       {@code ack}
      *   <li>{@code request user server subject body}: send a request that was not captured
      *   <li>{@code clients server count}: connect idle clients
-     *   <li>{@code current group replicas}: wait until the replicas are current
-     *   <li>{@code age seconds}: set the cluster's age at time 0
-     *   <li>{@code before capture#i action}: apply an action between two requests of a command
+     *   <li>{@code current group replicas}: wait until the group has this many replicas and all are current
+     *   <li>{@code age seconds}: set the age that the cluster has at time 0 of the script
+     *   <li>{@code before capture#i action}: apply an action just before request i of a command
      * </ul>
      */
     private void applyAction(String action) {
@@ -482,9 +492,9 @@ final class ExchangeReplay {
     }
 
     /**
-     * Returns whether the group has this many replicas and all are current. A server that was removed while the group
-     * had no leader can stay in the Raft group after it returns, without appearing in reports. Real servers did this in
-     * four of seven attempts.
+     * Returns whether the group has this many replicas and all are current. Other members of the Raft group are
+     * ignored: a server that was removed while the group had no leader can remain a member after it comes back online,
+     * without appearing in reports. Real servers did this in four of seven attempts.
      */
     private boolean isCurrent(GroupRef group, int replicas) {
         List<SimServer> peers = fixture.run().inspector().peers(group);

@@ -23,8 +23,8 @@ import wavetank.sim.serve.RealNatsCli;
 import wavetank.sim.serve.ServedRun;
 
 /**
- * Replays a capture plan from {@code sim/conformance/natscli} with the real CLI against simulated servers. The README in
- * that directory describes the format.
+ * Replays a capture plan, a list of CLI commands whose output was captured from real servers, with the real CLI against
+ * simulated servers. The plans are in {@code sim/conformance/natscli}, whose README describes the format.
  */
 final class PlanReplay {
     private static final Pattern WORD = Pattern.compile("\"([^\"]*)\"|'([^']*)'|(\\S+)");
@@ -36,7 +36,10 @@ final class PlanReplay {
     private static final long SETUP_MILLIS = 40_000;
     private static final int ZONES = 3;
 
-    /** The captured meta leader, for plans whose output shows it. */
+    /**
+     * By plan name, a scenario line that selects the same meta leader as in the capture. Only plans whose output shows
+     * the meta leader need one.
+     */
     private static final Map<String, String> META_LEADERS = Map.of("servers", "meta leader: n2-c1\n");
 
     private final String folder;

@@ -14,8 +14,8 @@ import wavetank.sim.natscli.ScreenEmulator;
 import wavetank.sim.serve.ServedRun;
 
 /**
- * Acts as the terminal of the real CLI running under {@code script}, and answers its prompts with the keystrokes of a
- * captured session.
+ * Acts as the terminal of the real {@code nats} CLI running under the Unix {@code script} command, and responds to its
+ * prompts with the keystrokes of a captured session.
  */
 final class TerminalEmulator implements ServedRun.Interaction {
     private static final String CURSOR_POSITION_QUERY = "\u001b[6n";
@@ -75,8 +75,8 @@ final class TerminalEmulator implements ServedRun.Interaction {
     }
 
     /**
-     * Responds to cursor position queries; at the bottom right corner, the position is the terminal size. Returns the
-     * offset at which to continue scanning.
+     * Responds to cursor position queries. If the CLI has just moved the cursor to the bottom right corner, the
+     * response is the terminal size. Returns the offset at which to continue scanning.
      */
     private int respondToCursorQueries(Process script, String output, int from) throws IOException {
         int next = from;
