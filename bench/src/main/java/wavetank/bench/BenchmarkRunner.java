@@ -26,7 +26,7 @@ final class BenchmarkRunner {
      */
     record Score(double rate, double bytesPerOperation) {
         /** Returns the time per operation in ns. */
-        double nanos() {
+        double nanosPerOperation() {
             return NANOS_PER_SECOND / rate;
         }
     }

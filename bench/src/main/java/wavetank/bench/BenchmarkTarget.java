@@ -44,7 +44,7 @@ record BenchmarkTarget(
     }
 
     /** The bytes per operation that {@code -prof gc} may report for code that does not allocate. */
-    private static final double NO_ALLOCATION = 0.1;
+    private static final double ALLOCATION_NOISE_BYTES = 0.1;
 
     /** Events per simulated second in an idle three-peer group: one tick, two heartbeats and two responses. */
     static final int IDLE_EVENTS_PER_SECOND = 5;
@@ -78,7 +78,7 @@ record BenchmarkTarget(
     /**
      * The minimum speed-ups over MicroRaft in elections and leadership transfers, in the order of {@link #GROUP_SIZES}.
      */
-    private static final double[] MICRO_RAFT_RATIOS = {4.3, 7.5, 11};
+    private static final double[] MIN_SPEEDUPS_OVER_MICRO_RAFT = {4.3, 7.5, 11};
 
     /** Returns all targets in report order. */
     static List<BenchmarkTarget> all() {
@@ -104,15 +104,15 @@ record BenchmarkTarget(
                     BenchmarkRef.of("MicroRaftElectionBench.leaderDisconnected", parameter),
                     1,
                     ELECTION_RATES[i] * MILLION,
-                    MICRO_RAFT_RATIOS[i],
-                    NO_ALLOCATION));
+                    MIN_SPEEDUPS_OVER_MICRO_RAFT[i],
+                    ALLOCATION_NOISE_BYTES));
             targets.add(new BenchmarkTarget(
                     "elections R" + GROUP_SIZES[i] + ", until new leader (wall)",
                     BenchmarkRef.of("LeaderLossBench.nextLeader", parameter),
                     BenchmarkRef.of("MicroRaftLeaderLossBench.nextLeader", parameter),
                     1,
                     ELECTION_RATES[i] * MILLION,
-                    MICRO_RAFT_RATIOS[i],
+                    MIN_SPEEDUPS_OVER_MICRO_RAFT[i],
                     UNLIMITED));
             targets.add(new BenchmarkTarget(
                     "elections R" + GROUP_SIZES[i] + ", after SIGKILL (wall)",
@@ -142,7 +142,7 @@ record BenchmarkTarget(
                     BenchmarkRef.of("MicroRaftStepDownBench.transfer", parameter),
                     1,
                     ELECTION_RATES[i] * MILLION,
-                    MICRO_RAFT_RATIOS[i],
+                    MIN_SPEEDUPS_OVER_MICRO_RAFT[i],
                     UNLIMITED));
         }
     }
@@ -160,7 +160,7 @@ record BenchmarkTarget(
                     1,
                     singleEntryRates[i] * MILLION,
                     2.4,
-                    NO_ALLOCATION));
+                    ALLOCATION_NOISE_BYTES));
             targets.add(new BenchmarkTarget(
                     "entries R" + peers[i] + ", batch of 64",
                     BenchmarkRef.of("ReplicationBench.batch64", parameter),
@@ -168,7 +168,7 @@ record BenchmarkTarget(
                     1,
                     batchRates[i] * MILLION,
                     7,
-                    NO_ALLOCATION));
+                    ALLOCATION_NOISE_BYTES));
             targets.add(new BenchmarkTarget(
                     "entries R" + peers[i] + ", through proposal queue",
                     BenchmarkRef.of("ReplicationBench.proposed", parameter),
@@ -176,7 +176,7 @@ record BenchmarkTarget(
                     1,
                     0,
                     0,
-                    NO_ALLOCATION));
+                    ALLOCATION_NOISE_BYTES));
         }
     }
 
@@ -190,7 +190,7 @@ record BenchmarkTarget(
                     SECONDS_PER_MINUTE,
                     0,
                     0,
-                    NO_ALLOCATION * IDLE_EVENTS_PER_SECOND * groups));
+                    ALLOCATION_NOISE_BYTES * IDLE_EVENTS_PER_SECOND * groups));
         }
         targets.add(new BenchmarkTarget(
                 "simulated seconds, 100 groups at 10 entries/s",
@@ -238,7 +238,7 @@ record BenchmarkTarget(
                     1,
                     0,
                     pending < 100 ? 0 : 1,
-                    NO_ALLOCATION));
+                    ALLOCATION_NOISE_BYTES));
             targets.add(new BenchmarkTarget(
                     title + "OpenSearch",
                     wheel,

@@ -21,7 +21,7 @@ import org.openjdk.jmh.runner.RunnerException;
  * the flags.
  */
 public final class Report {
-    private static final String ROW = "%-48s %12s %12s %8s  %-22s %10s  %s%n";
+    private static final String ROW_FORMAT = "%-48s %12s %12s %8s  %-22s %10s  %s%n";
 
     private final MeasurementPreset preset;
     private final BenchmarkRunner runner;
@@ -39,7 +39,8 @@ public final class Report {
     }
 
     private void run() throws RunnerException, IOException, InterruptedException {
-        System.out.printf(Locale.ROOT, ROW, "benchmark", "wavetank", "baseline", "ratio", "target", "B/op", "met");
+        System.out.printf(
+                Locale.ROOT, ROW_FORMAT, "benchmark", "wavetank", "baseline", "ratio", "target", "B/op", "met");
         for (BenchmarkTarget benchmarkTarget : BenchmarkTarget.all()) {
             if (isSelected(benchmarkTarget.title())) {
                 measure(benchmarkTarget);
@@ -81,7 +82,7 @@ public final class Report {
         boolean hasTarget = !target.isEmpty();
         System.out.printf(
                 Locale.ROOT,
-                ROW,
+                ROW_FORMAT,
                 benchmarkTarget.title(),
                 formatRate(rate),
                 baseline == null ? "" : formatRate(baseline.rate() * benchmarkTarget.unitsPerOperation()),
@@ -115,7 +116,7 @@ public final class Report {
                 StartupTimer.measure(preset.startupRuns(), List.of(command)).millisToReport();
         System.out.printf(
                 Locale.ROOT,
-                ROW,
+                ROW_FORMAT,
                 "start-up ms, " + label + " (wall)",
                 String.format(Locale.ROOT, "%.0f", millis),
                 "",

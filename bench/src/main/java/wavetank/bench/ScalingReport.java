@@ -35,7 +35,7 @@ public final class ScalingReport {
             double[] nanos = new double[curve.points().size()];
             for (int i = 0; i < nanos.length; i++) {
                 ScalingCurve.Point point = curve.points().get(i);
-                nanos[i] = runner.measure(point.benchmark()).nanos() / point.unitsPerOperation();
+                nanos[i] = runner.measure(point.benchmark()).nanosPerOperation() / point.unitsPerOperation();
             }
             print(curve, nanos);
             chart.add(curve, nanos);

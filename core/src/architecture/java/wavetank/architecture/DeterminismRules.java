@@ -18,7 +18,7 @@ public final class DeterminismRules {
     private static final List<String> RANDOM_GENERATORS = List.of(
             "java.util.Random", "java.util.SplittableRandom", "java.util.random.", "java.security.SecureRandom");
 
-    private static final List<String> THREADS = List.of(
+    private static final List<String> THREAD_TYPES = List.of(
             "java.lang.Thread",
             "java.lang.ThreadGroup",
             "java.lang.ThreadLocal",
@@ -27,11 +27,11 @@ public final class DeterminismRules {
             "java.util.Timer",
             "java.util.concurrent.");
 
-    private static final List<String> CLOCKS = List.of("java.time.Clock");
+    private static final List<String> CLOCK_TYPES = List.of("java.time.Clock");
 
-    private static final List<String> SOCKETS = List.of("java.net.", "java.nio.channels.", "javax.net.");
+    private static final List<String> SOCKET_PACKAGES = List.of("java.net.", "java.nio.channels.", "javax.net.");
 
-    private static final List<String> FILES_AND_STREAMS = List.of("java.io.", "java.nio.file.");
+    private static final List<String> IO_PACKAGES = List.of("java.io.", "java.nio.file.");
 
     /** Collections whose iteration order differs between JVM runs. */
     private static final List<String> HASH_ORDERED_TYPES =
@@ -69,14 +69,15 @@ public final class DeterminismRules {
     }
 
     public static ArchRule noSockets() {
-        return classes().should(ForbiddenAccess.of("use sockets", access -> isOneOf(access.getTargetOwner(), SOCKETS)));
+        return classes()
+                .should(ForbiddenAccess.of("use sockets", access -> isOneOf(access.getTargetOwner(), SOCKET_PACKAGES)));
     }
 
     /** Forbids file and stream I/O. */
     public static ArchRule noInputOrOutput() {
         return classes()
                 .should(ForbiddenAccess.of(
-                        "do input or output", access -> isOneOf(access.getTargetOwner(), FILES_AND_STREAMS)));
+                        "do input or output", access -> isOneOf(access.getTargetOwner(), IO_PACKAGES)));
     }
 
     /** Forbids the standard streams, the console, environment variables and {@code System.exit}. */
@@ -119,14 +120,14 @@ public final class DeterminismRules {
                 isCall(access, "java.util.Date", "<init>") && parameters(access).isEmpty();
         return callsNow
                 || createsCurrentDate
-                || isOneOf(access.getTargetOwner(), CLOCKS)
+                || isOneOf(access.getTargetOwner(), CLOCK_TYPES)
                 || isCall(access, "java.lang.System", "nanoTime")
                 || isCall(access, "java.lang.System", "currentTimeMillis")
                 || isCall(access, "java.util.Calendar", "getInstance");
     }
 
     private static boolean usesThreads(JavaAccess<?> access) {
-        return isOneOf(access.getTargetOwner(), THREADS)
+        return isOneOf(access.getTargetOwner(), THREAD_TYPES)
                 || access.getName().equals("parallelStream")
                 || (owner(access).startsWith("java.util.stream.")
                         && access.getName().equals("parallel"))
@@ -174,22 +175,24 @@ public final class DeterminismRules {
                         && !type.contains("LinkedOpen"));
     }
 
-    private static boolean createsHashTables(JavaClass type, String kind) {
+    private static boolean createsHashTables(JavaClass type, String interfaceName) {
         boolean created = type.getConstructorCallsFromSelf().stream()
                 .map(JavaAccess::getTargetOwner)
-                .anyMatch(table -> isUnorderedHash(table.getName()) && table.isAssignableTo(kind));
-        return created || type.getMethodCallsFromSelf().stream().anyMatch(call -> createsImmutableTable(call, kind));
+                .anyMatch(table -> isUnorderedHash(table.getName()) && table.isAssignableTo(interfaceName));
+        return created
+                || type.getMethodCallsFromSelf().stream()
+                        .anyMatch(call -> createsImmutableSetOrMap(call, interfaceName));
     }
 
     /**
      * Returns whether the call creates an immutable {@code Set} or {@code Map} that may have several elements. The
      * iteration order of such collections differs between JVM runs.
      */
-    private static boolean createsImmutableTable(JavaAccess<?> call, String kind) {
-        if (!owner(call).equals(kind) || parameters(call).isEmpty()) {
+    private static boolean createsImmutableSetOrMap(JavaAccess<?> call, String interfaceName) {
+        if (!owner(call).equals(interfaceName) || parameters(call).isEmpty()) {
             return false;
         }
-        boolean hasSeveralElements = kind.equals("java.util.Set")
+        boolean hasSeveralElements = interfaceName.equals("java.util.Set")
                 ? !hasSingleElement(call)
                 : parameters(call).size() > 2;
         return call.getName().equals("ofEntries")

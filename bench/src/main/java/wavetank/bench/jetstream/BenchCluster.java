@@ -34,35 +34,35 @@ final class BenchCluster {
         }
     }
 
-    private final SimCluster simulated;
+    private final SimCluster simCluster;
     private final ResponseCounter responses = new ResponseCounter();
 
     BenchCluster(int servers) {
-        simulated = new SimCluster(ClusterSpec.of(
+        simCluster = new SimCluster(ClusterSpec.of(
                 RaftSimulations.SEED,
                 IntStream.rangeClosed(1, servers)
                         .mapToObj(i -> ClusterSpec.server("n" + i, "C1"))
                         .toList()));
-        simulated.startAll();
+        simCluster.startAll();
         advance(15 * SECOND);
     }
 
-    SimCluster simulated() {
-        return simulated;
+    SimCluster simCluster() {
+        return simCluster;
     }
 
     /** Connects a new client to the first server. */
-    SimClient client(String account) {
-        return simulated.connect(simulated.servers().get(0), account, "bench");
+    SimClient connectClient(String account) {
+        return simCluster.connect(simCluster.servers().get(0), account, "bench");
     }
 
     void advance(long micros) {
-        simulated.loop().runUntil(simulated.now() + micros);
+        simCluster.loop().runUntil(simCluster.now() + micros);
     }
 
     /** Runs the simulation until the condition is true, checking it after each event. */
     void await(String description, BooleanSupplier condition) {
-        if (!simulated.loop().runUntil(simulated.now() + 10 * MINUTE, condition)) {
+        if (!simCluster.loop().runUntil(simCluster.now() + 10 * MINUTE, condition)) {
             throw new IllegalStateException("timed out waiting for " + description);
         }
     }

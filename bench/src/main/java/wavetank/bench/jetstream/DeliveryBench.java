@@ -32,12 +32,12 @@ public class DeliveryBench extends BenchmarkDefaults {
     public int messages = 100;
 
     private BenchCluster cluster = new BenchCluster(3);
-    private SimClient client = cluster.client("APP");
+    private SimClient client = cluster.connectClient("APP");
 
     @Setup
     public void setUp() {
         cluster = new BenchCluster(3);
-        client = cluster.client("APP");
+        client = cluster.connectClient("APP");
         cluster.request(
                 client,
                 "$JS.API.STREAM.CREATE.ORDERS",
@@ -67,7 +67,7 @@ public class DeliveryBench extends BenchmarkDefaults {
     public long pullAndAcknowledge() {
         List<Long> requests = new ArrayList<>();
         long expected = cluster.responseCount() + messages;
-        ResponseListener puller = new ResponseListener() {
+        ResponseListener pullListener = new ResponseListener() {
             @Override
             public void onResponse(Headers headers, Payload payload) {
                 throw new IllegalStateException(payload.text());
@@ -87,9 +87,9 @@ public class DeliveryBench extends BenchmarkDefaults {
                 "$JS.API.CONSUMER.MSG.NEXT.ORDERS.NEW",
                 Headers.NONE,
                 Payload.of("{\"batch\":" + messages + ",\"expires\":60000000000}"),
-                puller));
+                pullListener));
         cluster.awaitResponses(expected);
         requests.forEach(client::cancelRequest);
-        return cluster.simulated().digest();
+        return cluster.simCluster().digest();
     }
 }

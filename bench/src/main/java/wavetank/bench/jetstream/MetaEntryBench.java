@@ -22,13 +22,13 @@ public class MetaEntryBench extends BenchmarkDefaults {
     public int assignments = 1_000;
 
     private BenchCluster cluster = new BenchCluster(SERVERS);
-    private SimClient client = cluster.client("APP");
+    private SimClient client = cluster.connectClient("APP");
     private long updates;
 
     @Setup
     public void setUp() {
         cluster = new BenchCluster(SERVERS);
-        client = cluster.client("APP");
+        client = cluster.connectClient("APP");
         for (int i = 0; i < assignments; i++) {
             request("CREATE", i, "");
         }

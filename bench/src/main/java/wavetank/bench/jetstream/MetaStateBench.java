@@ -67,7 +67,7 @@ public class MetaStateBench extends BenchmarkDefaults {
         if (!state.put(consumers.get(next))) {
             throw new IllegalStateException("the consumer's stream is not assigned");
         }
-        return state.streamsOn(0);
+        return state.streamCountOn(0);
     }
 
     @Benchmark

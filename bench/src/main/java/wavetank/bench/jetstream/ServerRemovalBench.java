@@ -30,21 +30,21 @@ import wavetank.sim.cluster.client.SimClient;
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(NANOSECONDS)
 public class ServerRemovalBench extends BenchmarkDefaults {
-    private static final int LOADED_SERVERS = 5;
+    private static final int INITIAL_SERVERS = 5;
     private static final int REPLICAS = 3;
 
     /** The number of stream replicas on each of the five initial servers. The sixth server starts without streams. */
     @Param({"100", "1000"})
     public int streamsPerServer = 100;
 
-    private BenchCluster cluster = new BenchCluster(LOADED_SERVERS);
-    private @Nullable SimServer removed;
+    private BenchCluster cluster = new BenchCluster(INITIAL_SERVERS);
+    private @Nullable SimServer removedServer;
 
     @Setup
     public void setUp() {
-        cluster = new BenchCluster(LOADED_SERVERS);
-        SimClient client = cluster.client("APP");
-        int streams = streamsPerServer * LOADED_SERVERS / REPLICAS;
+        cluster = new BenchCluster(INITIAL_SERVERS);
+        SimClient client = cluster.connectClient("APP");
+        int streams = streamsPerServer * INITIAL_SERVERS / REPLICAS;
         for (int i = 0; i < streams; i++) {
             cluster.request(
                     client,
@@ -52,37 +52,38 @@ public class ServerRemovalBench extends BenchmarkDefaults {
                     "{\"name\":\"S" + i + "\",\"subjects\":[\"s" + i + "\"],\"num_replicas\":3,"
                             + "\"retention\":\"limits\",\"storage\":\"file\",\"discard\":\"old\"}");
         }
-        removed = null;
-        cluster.simulated().add(ClusterSpec.server("n6", "C1"));
+        removedServer = null;
+        cluster.simCluster().add(ClusterSpec.server("n6", "C1"));
         cluster.advance(15 * SECOND);
     }
 
     /** Restarts the last removed server with an empty disk. */
     @Setup(Level.Invocation)
     public void restartRemovedServer() {
-        SimServer server = removed;
+        SimServer server = removedServer;
         if (server != null) {
-            cluster.simulated().exitNow(server);
-            cluster.simulated().wipe(server);
-            cluster.simulated().start(server);
+            cluster.simCluster().exitNow(server);
+            cluster.simCluster().wipe(server);
+            cluster.simCluster().start(server);
             cluster.advance(15 * SECOND);
         }
     }
 
     @Benchmark
     public long serverRemoved() {
-        SimServer victim = mostLoadedServer();
-        int streamsToMove = assignments().streamsOn(victim.index());
-        removed = victim;
-        cluster.request(cluster.client("$SYS"), "$JS.API.SERVER.REMOVE", "{\"peer\":\"" + victim.name() + "\"}");
-        while (!allStreamsMovedOff(victim)) {
+        SimServer serverToRemove = mostLoadedServer();
+        int streamsToMove = assignments().streamCountOn(serverToRemove.index());
+        removedServer = serverToRemove;
+        cluster.request(
+                cluster.connectClient("$SYS"), "$JS.API.SERVER.REMOVE", "{\"peer\":\"" + serverToRemove.name() + "\"}");
+        while (!allStreamsMovedOff(serverToRemove)) {
             cluster.advance(SECOND);
         }
         return streamsToMove;
     }
 
     private ServerInspector metaLeader() {
-        for (SimServer server : cluster.simulated().servers()) {
+        for (SimServer server : cluster.simCluster().servers()) {
             ServerInspector inspector = server.inspectorOrNull();
             if (inspector != null && inspector.isMetaLeader()) {
                 return inspector;
@@ -98,11 +99,12 @@ public class ServerRemovalBench extends BenchmarkDefaults {
     /** Returns the server with the most streams, excluding the client's server and the meta leader. */
     private SimServer mostLoadedServer() {
         SimServer mostLoaded = null;
-        for (SimServer server : cluster.simulated().servers()) {
+        for (SimServer server : cluster.simCluster().servers()) {
             ServerInspector inspector = server.inspectorOrNull();
             boolean excluded = server.index() == 0 || inspector == null || inspector.isMetaLeader();
             boolean moreLoaded = mostLoaded == null
-                    || assignments().streamsOn(server.index()) > assignments().streamsOn(mostLoaded.index());
+                    || assignments().streamCountOn(server.index())
+                            > assignments().streamCountOn(mostLoaded.index());
             if (!excluded && moreLoaded) {
                 mostLoaded = server;
             }
@@ -113,20 +115,20 @@ public class ServerRemovalBench extends BenchmarkDefaults {
         return mostLoaded;
     }
 
-    private boolean allStreamsMovedOff(SimServer victim) {
+    private boolean allStreamsMovedOff(SimServer serverToRemove) {
         MetaState state = assignments();
-        boolean allMoved = state.streamsOn(victim.index()) == 0;
-        for (SimServer server : cluster.simulated().servers()) {
+        boolean allMoved = state.streamCountOn(serverToRemove.index()) == 0;
+        for (SimServer server : cluster.simCluster().servers()) {
             ServerInspector inspector = server.inspectorOrNull();
-            if (server != victim && inspector != null) {
-                allMoved &= inspector.streams().size() == state.streamsOn(server.index())
-                        && inspector.streams().stream().allMatch(ServerRemovalBench::isCaughtUpWithLeader);
+            if (server != serverToRemove && inspector != null) {
+                allMoved &= inspector.streams().size() == state.streamCountOn(server.index())
+                        && inspector.streams().stream().allMatch(ServerRemovalBench::isCaughtUpAndHasLeader);
             }
         }
         return allMoved;
     }
 
-    private static boolean isCaughtUpWithLeader(StreamNode stream) {
+    private static boolean isCaughtUpAndHasLeader(StreamNode stream) {
         return !stream.isCatchingUp() && stream.member().view().leader() != RaftView.NO_PEER;
     }
 }

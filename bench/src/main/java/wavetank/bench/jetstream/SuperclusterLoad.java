@@ -40,7 +40,7 @@ public final class SuperclusterLoad {
         ScenarioRun run = new ScenarioRun(
                 ScenarioReader.read("supercluster.yaml", scenario(streams)), 1, CliStyle.MODERN, new NoOpOutput());
         timed("create assets", run::setUp);
-        timed("lose one cluster", () -> loseCluster(run, streams));
+        timed("lose one cluster", () -> killMetaLeaderCluster(run, streams));
         timed("run reports", () -> {
             runReport(run, "stream report");
             runReport(run, "server report jetstream");
@@ -85,9 +85,9 @@ public final class SuperclusterLoad {
      * Kills the meta leader's cluster and verifies that, 30 s later, the meta group and the streams of the other
      * clusters have leaders.
      */
-    static void loseCluster(ScenarioRun run, int streams) {
-        List<SimServer> lostServers = run.cluster().servers().subList(0, SERVERS_PER_CLUSTER);
-        lostServers.forEach(run.cluster()::kill);
+    static void killMetaLeaderCluster(ScenarioRun run, int streams) {
+        List<SimServer> killedServers = run.cluster().servers().subList(0, SERVERS_PER_CLUSTER);
+        killedServers.forEach(run.cluster()::kill);
         run.cluster().loop().runUntil(run.cluster().now() + 30 * SECOND);
         require(run.inspector().leader(new GroupRef.Meta()).isPresent(), "no meta leader was elected");
         for (int i = 0; i < streams; i++) {

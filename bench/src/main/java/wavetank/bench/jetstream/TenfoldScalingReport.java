@@ -21,7 +21,7 @@ public final class TenfoldScalingReport {
     private static final int ROUNDS = 25;
     private static final int WARM_UP_ROUNDS = 10;
 
-    private static final ThreadMXBean THREAD = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+    private static final ThreadMXBean THREAD_MX_BEAN = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
     /**
      * One of the two sizes being compared.
@@ -131,11 +131,11 @@ public final class TenfoldScalingReport {
                 long allocated = 0;
                 for (int i = 0; i < variants[variant].repetitions; i++) {
                     variants[variant].preparation.run();
-                    allocated -= THREAD.getCurrentThreadAllocatedBytes();
-                    time -= THREAD.getCurrentThreadCpuTime();
+                    allocated -= THREAD_MX_BEAN.getCurrentThreadAllocatedBytes();
+                    time -= THREAD_MX_BEAN.getCurrentThreadCpuTime();
                     variants[variant].work.run();
-                    time += THREAD.getCurrentThreadCpuTime();
-                    allocated += THREAD.getCurrentThreadAllocatedBytes();
+                    time += THREAD_MX_BEAN.getCurrentThreadCpuTime();
+                    allocated += THREAD_MX_BEAN.getCurrentThreadAllocatedBytes();
                 }
                 if (round >= 0) {
                     nanos[variant][round] = time / (double) unitsPerRound;

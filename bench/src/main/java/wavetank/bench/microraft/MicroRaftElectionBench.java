@@ -11,7 +11,7 @@ public class MicroRaftElectionBench extends MicroRaftBenchmark {
         group.disconnect(oldLeader);
         group.awaitLeaderOtherThan(oldLeader);
         group.reconnect(oldLeader);
-        group.awaitFollows(oldLeader);
+        group.awaitMemberFollowsLeader(oldLeader);
         return group.now();
     }
 }

@@ -42,7 +42,7 @@ final class MicroRaftGroup {
     private static final int NO_PEER = -1;
 
     /** The first operation that a new leader commits. */
-    private static final Object NEW_TERM = "new term";
+    private static final Object NEW_TERM_OPERATION = "new term";
 
     /** An endpoint identified by its member number. */
     private record Peer(int number) implements RaftEndpoint {
@@ -109,7 +109,7 @@ final class MicroRaftGroup {
         @Override
         public Object getNewTermOperation() {
             leader = number;
-            return NEW_TERM;
+            return NEW_TERM_OPERATION;
         }
     }
 
@@ -143,7 +143,7 @@ final class MicroRaftGroup {
         }
         nodes.forEach(node -> checkNotFailed(node.start()));
         awaitLeaderOtherThan(NO_PEER);
-        awaitAgreement();
+        awaitAllFollowLeader();
     }
 
     private RaftNode createNode(int number, long seed) {
@@ -223,7 +223,7 @@ final class MicroRaftGroup {
     /** Reconnects all members and runs until they follow the same leader. */
     void reconnectAll() {
         Arrays.fill(connected, true);
-        awaitAgreement();
+        awaitAllFollowLeader();
     }
 
     /** Proposes a payload on the leader. */
@@ -262,16 +262,16 @@ final class MicroRaftGroup {
     }
 
     /** Runs until the member follows the most recently elected leader. */
-    void awaitFollows(int member) {
+    void awaitMemberFollowsLeader(int member) {
         long limit = executor.now() + TIMEOUT;
         while (!peers.get(leader).equals(nodes.get(member).getTerm().getLeaderEndpoint())) {
             step(limit);
         }
     }
 
-    private void awaitAgreement() {
+    private void awaitAllFollowLeader() {
         for (int i = 0; i < connected.length; i++) {
-            awaitFollows(i);
+            awaitMemberFollowsLeader(i);
         }
     }
 

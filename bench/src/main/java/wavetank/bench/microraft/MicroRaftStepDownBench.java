@@ -9,7 +9,7 @@ public class MicroRaftStepDownBench extends MicroRaftBenchmark {
     public long transfer() {
         int oldLeader = group.leader();
         group.transferLeadership((oldLeader + 1) % peers);
-        group.awaitFollows(oldLeader);
+        group.awaitMemberFollowsLeader(oldLeader);
         return group.now();
     }
 }

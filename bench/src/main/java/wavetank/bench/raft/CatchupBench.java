@@ -34,7 +34,7 @@ public class CatchupBench extends BenchmarkDefaults {
     public void setUp() {
         simulation = new RaftSimulation(
                 RaftSimulation.Spec.of(RaftSimulations.SEED, peers).withSnapshotInterval(Integer.MAX_VALUE));
-        group = simulation.addGroup(RaftSimulations.firstServers(peers));
+        group = simulation.addGroup(RaftSimulations.maskOfFirstServers(peers));
         RaftSimulations.awaitLeaders(simulation);
         RaftSimulations.replicate(simulation, group, batches(), entries);
     }

@@ -33,10 +33,10 @@ public class ElectionBench extends BenchmarkDefaults {
     public void setUp() {
         RaftSimulation.Spec spec = RaftSimulation.Spec.of(RaftSimulations.SEED, peers);
         disconnectSimulation = new RaftSimulation(spec);
-        disconnectGroup = disconnectSimulation.addGroup(RaftSimulations.firstServers(peers));
+        disconnectGroup = disconnectSimulation.addGroup(RaftSimulations.maskOfFirstServers(peers));
         RaftSimulations.awaitLeaders(disconnectSimulation);
         killSimulation = new RaftSimulation(spec.withSnapshotInterval(KILL_SIMULATION_SNAPSHOT_INTERVAL));
-        killGroup = killSimulation.addGroup(RaftSimulations.firstServers(peers));
+        killGroup = killSimulation.addGroup(RaftSimulations.maskOfFirstServers(peers));
         RaftSimulations.awaitLeaders(killSimulation);
     }
 
@@ -51,7 +51,7 @@ public class ElectionBench extends BenchmarkDefaults {
     @Benchmark
     public long leaderKilled() {
         int oldLeader = killGroup.leader();
-        long electionsBefore = killGroup.elections();
+        long electionsBefore = killGroup.electionCount();
         killSimulation.kill(oldLeader);
         RaftSimulations.awaitElection(killSimulation, killGroup, electionsBefore);
         killSimulation.restart(oldLeader);

@@ -95,7 +95,7 @@ public final class HeapFootprint {
     private static double bytesPerOperation(int peers, int inFlight, int batch) throws JMException {
         RaftSimulation simulation = new RaftSimulation(
                 RaftSimulation.Spec.of(RaftSimulations.SEED, peers).withSnapshotInterval(Integer.MAX_VALUE));
-        RaftSimulationGroup group = simulation.addGroup(RaftSimulations.firstServers(peers));
+        RaftSimulationGroup group = simulation.addGroup(RaftSimulations.maskOfFirstServers(peers));
         RaftSimulations.awaitLeaders(simulation);
         Operation payload = () -> 0;
         return sum(heapGrowthPerItem(ENTRIES, () -> {

@@ -34,7 +34,7 @@ public class InvariantCheckBench extends BenchmarkDefaults {
     public void setUp() {
         simulation = RaftSimulations.newSimulation(PEERS);
         attachChecker(simulation, PEERS);
-        group = simulation.addGroup(RaftSimulations.firstServers(PEERS));
+        group = simulation.addGroup(RaftSimulations.maskOfFirstServers(PEERS));
         RaftSimulations.awaitLeaders(simulation);
         idleSimulation = RaftSimulations.newSimulation(SERVERS);
         attachChecker(idleSimulation, SERVERS);

@@ -42,7 +42,7 @@ public class LeaderLossBench extends SingleGroupBenchmark {
     @Benchmark
     public int nextLeader() {
         lostLeader = group.leader();
-        long electionsBefore = group.elections();
+        long electionsBefore = group.electionCount();
         simulation.disconnect(lostLeader);
         RaftSimulations.awaitElection(simulation, group, electionsBefore);
         return group.leader();
@@ -52,7 +52,7 @@ public class LeaderLossBench extends SingleGroupBenchmark {
     @Benchmark
     public int nextLeaderAfterKill() {
         lostLeader = group.leader();
-        long electionsBefore = group.elections();
+        long electionsBefore = group.electionCount();
         simulation.kill(lostLeader);
         RaftSimulations.awaitElection(simulation, group, electionsBefore);
         return group.leader();

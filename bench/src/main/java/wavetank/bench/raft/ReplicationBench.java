@@ -39,7 +39,7 @@ public class ReplicationBench extends BenchmarkDefaults {
     @Setup
     public void setUp() {
         simulation = new RaftSimulation(RaftSimulation.Spec.of(RaftSimulations.SEED, peers));
-        group = simulation.addGroup(RaftSimulations.firstServers(peers));
+        group = simulation.addGroup(RaftSimulations.maskOfFirstServers(peers));
         RaftSimulations.awaitLeaders(simulation);
         for (int i = 0; i < DISTINCT_PAYLOADS; i++) {
             int size = PAYLOAD_BYTES + i % 8;

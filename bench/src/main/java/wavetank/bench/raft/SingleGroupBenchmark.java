@@ -18,7 +18,7 @@ public abstract class SingleGroupBenchmark extends BenchmarkDefaults {
     @Setup
     public void setUp() {
         simulation = new RaftSimulation(RaftSimulation.Spec.of(RaftSimulations.SEED, peers));
-        group = simulation.addGroup(RaftSimulations.firstServers(peers));
+        group = simulation.addGroup(RaftSimulations.maskOfFirstServers(peers));
         RaftSimulations.awaitLeaders(simulation);
     }
 }

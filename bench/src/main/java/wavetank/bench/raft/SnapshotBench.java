@@ -40,7 +40,7 @@ public class SnapshotBench extends BenchmarkDefaults {
     public void setUp() {
         simulation = new RaftSimulation(
                 RaftSimulation.Spec.of(RaftSimulations.SEED, PEERS).withSnapshotInterval(Integer.MAX_VALUE));
-        group = simulation.addGroup(RaftSimulations.firstServers(PEERS));
+        group = simulation.addGroup(RaftSimulations.maskOfFirstServers(PEERS));
         RaftSimulations.awaitLeaders(simulation);
     }
 

@@ -12,7 +12,7 @@ public class StepDownBench extends SingleGroupBenchmark {
     @Benchmark
     public long transfer() {
         int oldLeader = group.leader();
-        long electionsBefore = group.elections();
+        long electionsBefore = group.electionCount();
         if (!group.stepDown()) {
             throw new IllegalStateException("the leader did not step down");
         }

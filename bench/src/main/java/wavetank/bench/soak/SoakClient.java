@@ -17,15 +17,15 @@ import wavetank.sim.serve.ServedCluster;
  * connection.
  */
 final class SoakClient {
-    private static final String LOGIN = "CONNECT" + " {\"user\":\"app\",\"pass\":\"app\",\"verbose\":false,"
+    private static final String CONNECT_AND_PING = "CONNECT" + " {\"user\":\"app\",\"pass\":\"app\",\"verbose\":false,"
             + "\"protocol\":1,\"headers\":true,\"no_responders\":true}\r\nPING\r\n";
-    private static final String PULL = "{\"batch\":5,\"expires\":1000000000}";
-    private static final int SUBJECTS = 50;
+    private static final String PULL_REQUEST_BODY = "{\"batch\":5,\"expires\":1000000000}";
+    private static final int SUBJECT_COUNT = 50;
     private static final int TIMEOUT_MILLIS = 2_000;
 
     private final ServedCluster cluster;
     private final Random random;
-    private final String inbox;
+    private final String inboxPrefix;
     private final Thread thread = new Thread(this::run, "client");
     private final byte[] readBuffer = new byte[8 << 10];
     private volatile boolean stopped;
@@ -35,7 +35,7 @@ final class SoakClient {
     SoakClient(ServedCluster cluster, long seed) {
         this.cluster = cluster;
         this.random = new Random(seed);
-        this.inbox = "in." + Long.toHexString(seed) + ".";
+        this.inboxPrefix = "in." + Long.toHexString(seed) + ".";
         thread.setDaemon(true);
     }
 
@@ -81,8 +81,8 @@ final class SoakClient {
         OutputStream out = socket.getOutputStream();
         switch (behavior) {
             case 0 -> sendRandomBytes(out);
-            case 1 -> send(out, LOGIN + "PUB soak.a 100000000\r\nx");
-            case 2 -> send(out, LOGIN + "PUB soak.a 500\r\nhalf");
+            case 1 -> send(out, CONNECT_AND_PING + "PUB soak.a 100000000\r\nx");
+            case 2 -> send(out, CONNECT_AND_PING + "PUB soak.a 500\r\nhalf");
             case 3 -> sendTraffic(socket, false);
             default -> sendTraffic(socket, true);
         }
@@ -92,7 +92,7 @@ final class SoakClient {
         byte[] bytes = new byte[1 + random.nextInt(6_000)];
         random.nextBytes(bytes);
         if (random.nextBoolean()) {
-            send(out, LOGIN);
+            send(out, CONNECT_AND_PING);
         }
         out.write(bytes);
     }
@@ -103,7 +103,9 @@ final class SoakClient {
      * @param readsOutput whether the client reads the server's output
      */
     private void sendTraffic(Socket socket, boolean readsOutput) throws IOException {
-        send(socket.getOutputStream(), LOGIN + "SUB " + inbox + "* 1\r\nSUB " + randomSubject() + " 2\r\n");
+        send(
+                socket.getOutputStream(),
+                CONNECT_AND_PING + "SUB " + inboxPrefix + "* 1\r\nSUB " + randomSubject() + " 2\r\n");
         int commandCount = 10 + random.nextInt(100);
         for (int i = 0; i < commandCount && !stopped; i++) {
             send(socket.getOutputStream(), nextCommand());
@@ -116,17 +118,20 @@ final class SoakClient {
 
     /** Returns a random literal subject, or occasionally a wildcard. */
     private String randomSubject() {
-        return random.nextInt(20) == 0 ? "soak.>" : "soak." + random.nextInt(SUBJECTS);
+        return random.nextInt(20) == 0 ? "soak.>" : "soak." + random.nextInt(SUBJECT_COUNT);
     }
 
     private String nextCommand() {
         commandsSent.incrementAndGet();
         return switch (random.nextInt(8)) {
-            case 0 -> "PUB $JS.API.STREAM.INFO.SOAK " + inbox + "i 0\r\n\r\n";
-            case 1 -> "PUB $JS.API.CONSUMER.MSG.NEXT.SOAK.C " + inbox + "n " + PULL.length() + "\r\n" + PULL + "\r\n";
-            case 2 -> "PUB core " + inbox + "t 2\r\nhi\r\n";
+            case 0 -> "PUB $JS.API.STREAM.INFO.SOAK " + inboxPrefix + "i 0\r\n\r\n";
+            case 1 ->
+                "PUB $JS.API.CONSUMER.MSG.NEXT.SOAK.C " + inboxPrefix + "n " + PULL_REQUEST_BODY.length() + "\r\n"
+                        + PULL_REQUEST_BODY + "\r\n";
+            case 2 -> "PUB core " + inboxPrefix + "t 2\r\nhi\r\n";
             case 3 -> "UNSUB 2\r\nSUB " + randomSubject() + " 2\r\n";
-            default -> "PUB soak." + random.nextInt(SUBJECTS) + " " + inbox + "a 64\r\n" + "x".repeat(64) + "\r\n";
+            default ->
+                "PUB soak." + random.nextInt(SUBJECT_COUNT) + " " + inboxPrefix + "a 64\r\n" + "x".repeat(64) + "\r\n";
         };
     }
 

@@ -24,7 +24,7 @@ import wavetank.sim.serve.SessionRecording;
  */
 public final class SoakRunner {
     private static final int REPORT_COUNT = 10;
-    private static final double MAX_HEAP_GROWTH = 1.25;
+    private static final double MAX_HEAP_GROWTH_FACTOR = 1.25;
     private static final double NANOS_PER_MILLI = 1e6;
     private static final String TOPOLOGY = "C1:3";
     private static final List<String> SETUP_COMMANDS = List.of(
@@ -106,7 +106,7 @@ public final class SoakRunner {
             return false;
         }
         boolean stable = max(heapSamples.subList(REPORT_COUNT / 2, REPORT_COUNT))
-                <= MAX_HEAP_GROWTH * max(heapSamples.subList(1, REPORT_COUNT / 2));
+                <= MAX_HEAP_GROWTH_FACTOR * max(heapSamples.subList(1, REPORT_COUNT / 2));
         System.out.println(stable ? "heap is stable" : "HEAP IS GROWING");
         return stable;
     }

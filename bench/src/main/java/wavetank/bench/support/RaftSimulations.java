@@ -40,7 +40,7 @@ public final class RaftSimulations {
     }
 
     /** Returns the bit mask of servers 0 to {@code peers - 1}. */
-    public static long firstServers(int peers) {
+    public static long maskOfFirstServers(int peers) {
         return (1L << peers) - 1;
     }
 
@@ -53,7 +53,7 @@ public final class RaftSimulations {
     /** Runs until the group elects a leader, that is, until its election count differs from the given count. */
     public static void awaitElection(RaftSimulation simulation, RaftSimulationGroup group, long electionsBefore) {
         long limit = simulation.now() + TIMEOUT;
-        while (group.elections() == electionsBefore) {
+        while (group.electionCount() == electionsBefore) {
             step(simulation, limit);
         }
     }
@@ -61,7 +61,7 @@ public final class RaftSimulations {
     /** Disconnects the leader, waits for a new one, then reconnects the old leader and waits until it has caught up. */
     public static void failOver(RaftSimulation simulation, RaftSimulationGroup group) {
         int oldLeader = group.leader();
-        long electionsBefore = group.elections();
+        long electionsBefore = group.electionCount();
         simulation.disconnect(oldLeader);
         awaitElection(simulation, group, electionsBefore);
         simulation.reconnect(oldLeader);

@@ -19,7 +19,7 @@ class MicroRaftGroupTest {
             group.disconnect(oldLeader);
             group.awaitLeaderOtherThan(oldLeader);
             group.reconnect(oldLeader);
-            group.awaitFollows(oldLeader);
+            group.awaitMemberFollowsLeader(oldLeader);
         }
         return List.of(group.now(), group.executedTasks(), group.deliveredMessages());
     }

@@ -51,12 +51,12 @@ public final class BackupSender {
     private final ServerContext env;
     private final Outbox.Interest receiver;
     private final Inbox inbox;
-    private final String ackSubject;
+    private final String ackSubjectPrefix;
     private final Window window;
     private final Chunker chunks;
     private final Runnable onFinished;
     private final Runnable interestListener = this::onInterestChanged;
-    private int credits;
+    private int freeWindowSlots;
     private int sentChunks;
     private boolean started;
     private boolean finished;
@@ -65,24 +65,24 @@ public final class BackupSender {
      * Creates a sender.
      *
      * @param receiver the subscription that receives the chunks
-     * @param ackSubject prefix of the acknowledgment subjects; the chunk's size and number are appended as two
+     * @param ackSubjectPrefix prefix of the acknowledgment subjects; the chunk's size and number are appended as two
      *     tokens
      */
     public BackupSender(
             ServerContext env,
             Outbox.Interest receiver,
-            String ackSubject,
+            String ackSubjectPrefix,
             Window window,
             Iterator<byte[]> bytes,
             Runnable onFinished) {
         this.env = env;
         this.receiver = receiver;
         this.inbox = env.outbox().inbox(receiver.account(), receiver.subject());
-        this.ackSubject = ackSubject;
+        this.ackSubjectPrefix = ackSubjectPrefix;
         this.window = window;
         this.chunks = new Chunker(bytes, window.chunkSize());
         this.onFinished = onFinished;
-        this.credits = window.maxOutstandingChunks();
+        this.freeWindowSlots = window.maxOutstandingChunks();
     }
 
     /** Starts sending once the receiver has subscribed, or after a timeout. */
@@ -121,14 +121,14 @@ public final class BackupSender {
 
     /** Handles the acknowledgment of a chunk. */
     public void onAck() {
-        credits = Math.min(credits + 1, window.maxOutstandingChunks());
+        freeWindowSlots = Math.min(freeWindowSlots + 1, window.maxOutstandingChunks());
         if (started) {
             send();
         }
     }
 
     private void send() {
-        while (!finished && credits > 0) {
+        while (!finished && freeWindowSlots > 0) {
             byte[] chunk = chunks.next();
             if (chunk.length < window.chunkSize()) {
                 if (chunk.length > 0) {
@@ -136,9 +136,9 @@ public final class BackupSender {
                 }
                 finish(sentChunks == 0 ? "" : "204", "");
             } else {
-                credits--;
+                freeWindowSlots--;
                 sentChunks++;
-                deliver(Headers.NONE, chunk, ackSubject + "." + chunk.length + "." + sentChunks);
+                deliver(Headers.NONE, chunk, ackSubjectPrefix + "." + chunk.length + "." + sentChunks);
                 int chunkNumber = sentChunks;
                 env.scheduler().schedule(ACK_TIMEOUT, () -> onAckTimeout(chunkNumber));
             }

@@ -31,7 +31,7 @@ final class AckHandler {
      * become deliverable.
      */
     boolean handle(Acknowledgment ack, Inbox reply, long now) {
-        boolean wasFull = pending.isFull();
+        boolean wasAtMaxAckPending = pending.isFull();
         switch (ack.kind()) {
             case ACK -> acknowledge(ack, reply, now);
             case NEXT -> acknowledge(ack, Inbox.NONE, now);
@@ -44,16 +44,16 @@ final class AckHandler {
                 if (isPending) {
                     node.onNak(ack);
                 }
-                confirm(reply);
+                sendConfirmation(reply);
                 return isPending;
             }
             case PROGRESS -> {
                 pending.markInProgress(ack.streamSeq(), now);
-                confirm(reply);
+                sendConfirmation(reply);
             }
-            case UNKNOWN -> confirm(reply);
+            case UNKNOWN -> sendConfirmation(reply);
         }
-        return wasFull;
+        return wasAtMaxAckPending;
     }
 
     private void acknowledge(Acknowledgment ack, Inbox reply, long now) {
@@ -70,11 +70,11 @@ final class AckHandler {
             awaitingCommit.remove(ack.streamSeq());
         }
         if (outcome == PendingMessages.AckOutcome.DUPLICATE || isSubmitted && !node.isReplicated()) {
-            confirm(reply);
+            sendConfirmation(reply);
         }
     }
 
-    private void confirm(Inbox reply) {
+    private void sendConfirmation(Inbox reply) {
         outbox.reply(reply, new ApiResponse.Success(""));
     }
 
@@ -82,7 +82,7 @@ final class AckHandler {
     void onCommitted(long streamSeq) {
         Inbox reply = awaitingCommit.remove(streamSeq);
         if (reply != null) {
-            confirm(reply);
+            sendConfirmation(reply);
         }
     }
 }

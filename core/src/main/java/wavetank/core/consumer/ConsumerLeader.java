@@ -44,14 +44,14 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
     private final StatusMessages statusMessages;
     private final PullRequestHandler pulls;
     private final PendingMessages pending;
-    private final UncommittedDeliveries uncommitted = new UncommittedDeliveries();
-    private final InactivityTimer inactivity = new InactivityTimer();
-    private final AckHandler acks;
+    private final UncommittedDeliveries uncommittedDeliveries = new UncommittedDeliveries();
+    private final InactivityTimer inactivityTimer = new InactivityTimer();
+    private final AckHandler ackHandler;
 
     private ConsumerConfig config;
-    private @Nullable PushTarget push;
+    private @Nullable PushTarget pushTarget;
     private @Nullable DeliveryRateLimiter rateLimiter;
-    private @Nullable ReplayPacer replay;
+    private @Nullable ReplayPacer replayPacer;
 
     /** The delivery delayed by the rate limit or the replay policy, if any. */
     private @Nullable PreparedDelivery delayed;
@@ -70,8 +70,8 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
         this.config = config;
         this.statusMessages = new StatusMessages(node.stream(), node.name(), this);
         this.pending = new PendingMessages(store, config, filters, node);
-        this.pulls = new PullRequestHandler(node, env, statusMessages, pending, uncommitted);
-        this.acks = new AckHandler(node, pending, env.outbox());
+        this.pulls = new PullRequestHandler(node, env, statusMessages, pending, uncommittedDeliveries);
+        this.ackHandler = new AckHandler(node, pending, env.outbox());
     }
 
     // ---- lifecycle
@@ -83,18 +83,18 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
             pending.startAt(start);
         }
         if (config.replayPolicy() == ReplayPolicy.ORIGINAL) {
-            replay = new ReplayPacer(store.lastSeq());
+            replayPacer = new ReplayPacer(store.lastSeq());
         }
         configureRateLimit();
         configurePushTarget();
-        pausedUntil = pauseEnd(config);
-        inactivity.start(inactiveThreshold(), env.now());
+        pausedUntil = pauseDeadline(config);
+        inactivityTimer.start(inactiveThreshold(), env.now());
     }
 
     /** Stops delivering after leadership is lost. */
     void stop() {
         stopped = true;
-        PushTarget target = push;
+        PushTarget target = pushTarget;
         if (target != null) {
             target.close();
         }
@@ -109,7 +109,7 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
         if (oldConfig.rateLimitBps() != newConfig.rateLimitBps()) {
             configureRateLimit();
         }
-        PushTarget target = push;
+        PushTarget target = pushTarget;
         boolean targetChanged = target != null && !target.matches(newConfig);
         if (target != null && targetChanged) {
             target.close();
@@ -117,10 +117,10 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
             configurePushTarget();
         }
         if (oldConfig.inactiveThresholdNanos() != newConfig.inactiveThresholdNanos()) {
-            inactivity.start(inactiveThreshold(), env.now());
+            inactivityTimer.start(inactiveThreshold(), env.now());
         }
-        if (pauseEnd(oldConfig) != pauseEnd(newConfig)) {
-            pausedUntil = pauseEnd(newConfig);
+        if (pauseDeadline(oldConfig) != pauseDeadline(newConfig)) {
+            pausedUntil = pauseDeadline(newConfig);
             node.onPauseChanged();
         }
         if (targetChanged || oldConfig.maxAckPending() != newConfig.maxAckPending()) {
@@ -139,14 +139,15 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
     }
 
     private void configurePushTarget() {
-        push = config.isPull() ? null : new PushTarget(env, node, config, statusMessages, this::onInterestChanged);
+        pushTarget =
+                config.isPull() ? null : new PushTarget(env, node, config, statusMessages, this::onInterestChanged);
     }
 
     /** Returns the pause deadline in virtual µs, or 0 if there is none. */
-    private long pauseEnd(ConsumerConfig consumerConfig) {
-        return consumerConfig.pauseEnd().equals(ApiTime.ZERO)
+    private long pauseDeadline(ConsumerConfig consumerConfig) {
+        return consumerConfig.pauseDeadline().equals(ApiTime.ZERO)
                 ? 0
-                : env.clock().virtualTimeOf(consumerConfig.pauseEnd());
+                : env.clock().virtualTimeOf(consumerConfig.pauseDeadline());
     }
 
     boolean isPaused() {
@@ -169,13 +170,13 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
     }
 
     private boolean canDeliver() {
-        PushTarget target = push;
+        PushTarget target = pushTarget;
         return !isPaused() && (target == null ? !pulls.isEmpty() : target.canAcceptMore());
     }
 
     /** Ends no-wait pull requests and re-arms the timer once nothing more can be delivered. */
     private void onIdle() {
-        ReplayPacer pacer = replay;
+        ReplayPacer pacer = replayPacer;
         if (pacer != null) {
             pacer.onIdle(pending.lastStreamSeq() + 1);
         }
@@ -214,7 +215,7 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
     }
 
     private long computeDelay(PreparedDelivery prepared) {
-        ReplayPacer pacer = replay;
+        ReplayPacer pacer = replayPacer;
         DeliveryRateLimiter limiter = rateLimiter;
         long delay = pacer == null ? 0 : pacer.delay(prepared.next().message().timeMicros());
         return limiter == null
@@ -247,16 +248,16 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
     }
 
     private void deliver(PreparedDelivery prepared) {
-        PushTarget target = push;
+        PushTarget target = pushTarget;
         PullRequest request = prepared.request();
         Inbox to = request != null ? request.reply : target != null ? target.inbox() : Inbox.NONE;
         UncommittedDeliveries.Message message = new UncommittedDeliveries.Message(to, prepared.delivery());
         boolean awaitsQuorum = requiresQuorum();
         if (awaitsQuorum) {
-            uncommitted.add(message);
+            uncommittedDeliveries.add(message);
         }
         pending.markDelivered(prepared.next(), env.now());
-        inactivity.recordActivity(env.now());
+        inactivityTimer.recordActivity(env.now());
         if (!awaitsQuorum) {
             send(message);
         }
@@ -287,7 +288,7 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
                 || config.isPull() && env.outbox().hasGateways();
         if (!isDelivered) {
             pending.markUndelivered(message.delivery().streamSeq());
-            PushTarget target = push;
+            PushTarget target = pushTarget;
             if (target != null) {
                 target.onDeliveryFailed();
                 onInterestChanged();
@@ -299,10 +300,10 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
 
     /** Sends a message once the Raft entry that records its delivery has committed. */
     void onDeliveryCommitted(long streamSeq) {
-        UncommittedDeliveries.Message message = uncommitted.release(streamSeq);
+        UncommittedDeliveries.Message message = uncommittedDeliveries.release(streamSeq);
         if (message != null) {
             send(message);
-            Delivery finalStatus = uncommitted.finalStatus(message, statusMessages);
+            Delivery finalStatus = uncommittedDeliveries.finalStatus(message, statusMessages);
             if (finalStatus != null) {
                 pulls.send(message.to(), finalStatus);
             }
@@ -311,20 +312,20 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
 
     /** Confirms an acknowledgment that has been committed. */
     void onAckCommitted(long streamSeq) {
-        acks.onCommitted(streamSeq);
+        ackHandler.onCommitted(streamSeq);
     }
 
     // ---- client requests
 
     /** Handles a pull request. An invalid request does not reset the inactivity timer. */
-    void onNext(ApiRequest.Next request, Inbox reply) {
+    void onPullRequest(ApiRequest.Next request, Inbox reply) {
         if (pulls.rejectIfInvalid(request, reply)) {
             return;
         }
         if (pulls.enqueue(request, reply)) {
             deliverAvailable();
         }
-        inactivity.recordActivity(env.now());
+        inactivityTimer.recordActivity(env.now());
     }
 
     /** Returns the handler of the waiting pull requests. */
@@ -334,11 +335,11 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
 
     /** Handles an acknowledgment and sends a confirmation to {@code reply}, if set. */
     void onAck(Acknowledgment ack, Inbox reply) {
-        inactivity.recordActivity(env.now());
-        boolean mayUnblock = acks.handle(ack, reply, env.now());
+        inactivityTimer.recordActivity(env.now());
+        boolean mayDeliverMore = ackHandler.handle(ack, reply, env.now());
         if (ack.kind() == AckKind.NEXT) {
-            onNext(ack.next(), reply);
-        } else if (mayUnblock) {
+            onPullRequest(ack.next(), reply);
+        } else if (mayDeliverMore) {
             deliverAvailable();
         } else {
             armTimer();
@@ -347,8 +348,8 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
 
     /** Handles a response to a flow control request. */
     void onFlowControl(String subject, Headers headers) {
-        PushTarget target = push;
-        FlowControl flow = target == null ? null : target.flow();
+        PushTarget target = pushTarget;
+        FlowControl flow = target == null ? null : target.flowControl();
         if (flow != null && flow.onResponse(subject)) {
             long streamSeq = DigitParser.parse(headers.get("Nats-Last-Stream"), DigitParser.MAX_LONG_DIGITS, 0);
             if (usesFlowControlAcks() && streamSeq > 0) {
@@ -369,9 +370,9 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
     /** Schedules a check of whether the deliver subject has a subscriber. */
     private void onInterestChanged() {
         env.scheduler().schedule(0, () -> {
-            PushTarget target = push;
+            PushTarget target = pushTarget;
             if (!stopped && target != null && target.refreshInterest()) {
-                inactivity.start(inactiveThreshold(), env.now());
+                inactivityTimer.start(inactiveThreshold(), env.now());
                 deliverAvailable();
             }
         });
@@ -397,16 +398,16 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
     void onPurged(String filter, PurgeResult purged, boolean isSingleMatch, ConsumerState state) {
         StoredMessage removedMessage = isSingleMatch ? purged.singleMessage() : null;
         if (purged.singleMessage() == null && purged.count() > 0) {
-            pending.recount();
+            pending.recountNumPending();
         }
         if (removedMessage != null) {
-            pending.discountRemoved(removedMessage.seq());
+            pending.decrementNumPendingIfUndelivered(removedMessage.seq());
         }
         if (pending.onPurged(filter)) {
             state.restore(pending.snapshot());
         }
         if (removedMessage != null) {
-            pending.releaseRemoved(removedMessage.seq());
+            pending.clearStateOfRemovedMessage(removedMessage.seq());
         }
     }
 
@@ -414,8 +415,8 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
 
     /** Returns the earliest deadline in virtual µs, or {@code NEVER}. */
     private long nextDeadline() {
-        PushTarget target = push;
-        long due = Math.min(pending.deadline(), Math.min(pulls.deadline(), inactivity.deadline()));
+        PushTarget target = pushTarget;
+        long due = Math.min(pending.deadline(), Math.min(pulls.deadline(), inactivityTimer.deadline()));
         due = Math.min(due, target == null ? NEVER : target.heartbeatAt());
         due = Math.min(due, delayed == null ? NEVER : delayedUntil);
         return Math.min(due, isPaused() ? pausedUntil : NEVER);
@@ -444,7 +445,7 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
         if (pending.deadline() <= now) {
             pending.checkPending(now);
         }
-        pulls.checkPin();
+        pulls.checkPinTimeout();
         pulls.checkDeadlines();
         if (pausedUntil != 0 && pausedUntil <= now) {
             pausedUntil = 0;
@@ -455,11 +456,11 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
             delayed = null;
             deliver(delayedDelivery);
         }
-        PushTarget target = push;
+        PushTarget target = pushTarget;
         if (target != null) {
             target.sendHeartbeatIfDue(now, usesFlowControlAcks() && pending.size() > 0);
         }
-        if (inactivity.checkExpired(now, this)) {
+        if (inactivityTimer.checkExpired(now, this)) {
             node.onInactive();
         }
         deliverAvailable();
@@ -484,7 +485,7 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
 
     @Override
     public boolean isActive() {
-        PushTarget target = push;
+        PushTarget target = pushTarget;
         if (target != null) {
             return target.hasInterest();
         }
@@ -512,7 +513,7 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
     }
 
     boolean isPushBound() {
-        PushTarget target = push;
+        PushTarget target = pushTarget;
         return target != null && target.hasInterest();
     }
 

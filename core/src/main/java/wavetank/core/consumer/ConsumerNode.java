@@ -40,7 +40,7 @@ public final class ConsumerNode implements StateMachine, PendingMessages.ChangeL
     /** The advisory reason for a pending message that was deleted from the stream. */
     private static final String DELETED_REASON = "Unacknowledged message was deleted";
 
-    private static final int PERCENT = 100;
+    private static final int ONE_HUNDRED_PERCENT = 100;
 
     private final ServerContext env;
     private final String account;
@@ -50,7 +50,7 @@ public final class ConsumerNode implements StateMachine, PendingMessages.ChangeL
     private final StreamStore store;
     private final ConsumerListener listener;
     private final ConsumerState state;
-    private final ConsumerSnapshotPolicy snapshots;
+    private final ConsumerSnapshotPolicy snapshotPolicy;
 
     private ConsumerConfig config;
     private List<String> filters;
@@ -97,7 +97,7 @@ public final class ConsumerNode implements StateMachine, PendingMessages.ChangeL
         this.created = created;
         this.store = store;
         this.state = state;
-        this.snapshots = new ConsumerSnapshotPolicy(env, state);
+        this.snapshotPolicy = new ConsumerSnapshotPolicy(env, state);
         this.listener = listener;
         this.startSequenceSelected = state.hasStarted();
     }
@@ -113,13 +113,13 @@ public final class ConsumerNode implements StateMachine, PendingMessages.ChangeL
             stopLeading();
         }
         member = newMember;
-        snapshots.start(newMember);
+        snapshotPolicy.start(newMember);
     }
 
     /** Detaches any Raft node and becomes or remains the leader (NATS {@code setLeader}, {@code skipTeardown}). */
-    public void leadUnreplicated() {
+    public void becomeUnreplicatedLeader() {
         member = null;
-        snapshots.stop();
+        snapshotPolicy.stop();
         term = UNREPLICATED_TERM;
         if (!isLeader()) {
             becomeLeader(UNREPLICATED_TERM);
@@ -151,7 +151,7 @@ public final class ConsumerNode implements StateMachine, PendingMessages.ChangeL
     /** Stops the replica. Waiting pull requests receive {@code status} unless it is empty. */
     public void stop(String status) {
         terminatePullRequests(status, false);
-        snapshots.stop();
+        snapshotPolicy.stop();
         stopLeading();
     }
 
@@ -211,7 +211,7 @@ public final class ConsumerNode implements StateMachine, PendingMessages.ChangeL
                 created,
                 reportedConfig,
                 leader == null || state.hasStarted() ? state.deliveredInfo(env.clock()) : leader.position(),
-                state.floorInfo(env.clock()),
+                state.ackFloorInfo(env.clock()),
                 leader == null
                         ? state.pending().size()
                         : leader.pendingMessages().size(),
@@ -223,7 +223,7 @@ public final class ConsumerNode implements StateMachine, PendingMessages.ChangeL
                 cluster,
                 leader != null && leader.isPushBound(),
                 isPaused(),
-                isPaused() ? ApiTime.nanosBetween(now, config.pauseEnd()) : 0,
+                isPaused() ? ApiTime.nanosBetween(now, config.pauseDeadline()) : 0,
                 leader == null ? ConsumerInfo.Pinned.NONE : leader.pulls().pinned(),
                 now);
     }
@@ -268,7 +268,7 @@ public final class ConsumerNode implements StateMachine, PendingMessages.ChangeL
     public long numPending() {
         ConsumerLeader leader = leaderState;
         return leader == null
-                ? store.countFrom(state.deliveredStream() + 1, filters)
+                ? store.countFrom(state.deliveredStreamSeq() + 1, filters)
                 : leader.pendingMessages().cappedNumPending();
     }
 
@@ -280,15 +280,15 @@ public final class ConsumerNode implements StateMachine, PendingMessages.ChangeL
     // ---- client requests, handled by the leader only
 
     /** Handles a pull request. */
-    public void onNext(ApiRequest.Next request, Inbox reply) {
+    public void onPullRequest(ApiRequest.Next request, Inbox reply) {
         ConsumerLeader leader = leaderState;
         if (leader != null) {
-            leader.onNext(request, reply);
+            leader.onPullRequest(request, reply);
         }
     }
 
     /** Removes pull requests that have expired or lost their subscriber, as a consumer info request does in NATS. */
-    public void sweepPulls() {
+    public void removeStalePullRequests() {
         ConsumerLeader leader = leaderState;
         if (leader != null) {
             leader.pulls().sweep(false);
@@ -327,7 +327,7 @@ public final class ConsumerNode implements StateMachine, PendingMessages.ChangeL
         String error = StartSequence.validateReset(config, store, env.clock(), seq);
         ConsumerLeader leader = leaderState;
         if (error.isEmpty() && leader != null) {
-            long next = seq == 0 ? leader.pendingMessages().floorStream() + 1 : seq;
+            long next = seq == 0 ? leader.pendingMessages().ackFloorStreamSeq() + 1 : seq;
             submit(new ConsumerOp.Reset(next, reply));
         }
         return error;
@@ -419,9 +419,15 @@ public final class ConsumerNode implements StateMachine, PendingMessages.ChangeL
     /** Reports the acknowledgment latency for the configured percentage of acknowledgments (NATS {@code sampleAck}). */
     void sampleAck(Acknowledgment ack, long micros) {
         int percent = config.samplePercent();
-        boolean isSampled = percent >= PERCENT
+        boolean isSampled = percent >= ONE_HUNDRED_PERCENT
                 || percent > 0
-                        && env.random().below(PERCENT, RandomStream.CLIENT, name.hashCode(), ack.streamSeq(), env.now())
+                        && env.random()
+                                        .below(
+                                                ONE_HUNDRED_PERCENT,
+                                                RandomStream.CLIENT,
+                                                name.hashCode(),
+                                                ack.streamSeq(),
+                                                env.now())
                                 <= percent;
         if (isSampled) {
             listener.onAckSampled(this, ack, micros);
@@ -433,7 +439,7 @@ public final class ConsumerNode implements StateMachine, PendingMessages.ChangeL
     }
 
     void onPauseChanged() {
-        listener.onPauseChanged(this, isPaused(), config.pauseEnd());
+        listener.onPauseChanged(this, isPaused(), config.pauseDeadline());
     }
 
     /** Sends the pause advisory that follows the creation of a paused consumer. */
@@ -444,7 +450,7 @@ public final class ConsumerNode implements StateMachine, PendingMessages.ChangeL
     }
 
     private boolean isPaused() {
-        return env.clock().at(env.now()).isBefore(config.pauseEnd());
+        return env.clock().at(env.now()).isBefore(config.pauseDeadline());
     }
 
     @Override
@@ -469,7 +475,7 @@ public final class ConsumerNode implements StateMachine, PendingMessages.ChangeL
                 state.restore((ConsumerSnapshot) snapshot.state());
             }
         }
-        snapshots.takeIfLarge();
+        snapshotPolicy.snapshotIfLogIsLarge();
     }
 
     @Override
@@ -528,7 +534,7 @@ public final class ConsumerNode implements StateMachine, PendingMessages.ChangeL
     }
 
     private void applyAck(ConsumerOp.Ack ack) {
-        long firstAckedSeq = config.ackPolicy().isCumulative() ? state.floorStream() + 1 : ack.streamSeq();
+        long firstAckedSeq = config.ackPolicy().isCumulative() ? state.ackFloorStreamSeq() + 1 : ack.streamSeq();
         state.applyAck(ack, config.ackPolicy(), env.now());
         ConsumerLeader leader = leaderState;
         if (leader != null) {
@@ -601,7 +607,7 @@ public final class ConsumerNode implements StateMachine, PendingMessages.ChangeL
         }
         startSequenceSelected = true;
         StartSequence policyStart = StartSequence.select(config, store, filters, env.clock());
-        StartSequence start = startsAtFirstSeq ? policyStart.withFirstSeq() : policyStart;
+        StartSequence start = startsAtFirstSeq ? policyStart.withNextSeqOne() : policyStart;
         if (isReplicated()) {
             submit(new ConsumerOp.Skip(start.nextSeq()));
         } else {
@@ -612,7 +618,7 @@ public final class ConsumerNode implements StateMachine, PendingMessages.ChangeL
 
     @Override
     public void onRecovered(long now) {
-        snapshots.takeIfNeeded();
+        snapshotPolicy.snapshotIfNeeded();
     }
 
     @Override

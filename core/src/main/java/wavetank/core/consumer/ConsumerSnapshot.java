@@ -5,10 +5,10 @@ import wavetank.core.raft.log.StateSnapshot;
 
 /** An immutable copy of a {@link ConsumerState}, used as the Raft snapshot of a consumer. */
 public record ConsumerSnapshot(
-        long deliveredConsumer,
-        long deliveredStream,
-        long floorConsumer,
-        long floorStream,
+        long deliveredConsumerSeq,
+        long deliveredStreamSeq,
+        long ackFloorConsumerSeq,
+        long ackFloorStreamSeq,
         SortedMap<Long, ConsumerState.Pending> pending,
         SortedMap<Long, Integer> redelivered)
         implements StateSnapshot {

@@ -47,21 +47,21 @@ final class ConsumerSnapshotPolicy {
         member = null;
     }
 
-    void takeIfLarge() {
+    void snapshotIfLogIsLarge() {
         RaftMember raft = member;
         if (raft == null || env.now() - lastSnapshotAt < MIN_INTERVAL) {
             return;
         }
         long entries = raft.view().applied() - raft.view().snapshotIndex();
         if (entries >= MAX_ENTRIES || raft.view().logBytes() > MAX_LOG_BYTES) {
-            take(raft);
+            takeSnapshot(raft);
         }
     }
 
-    void takeIfNeeded() {
+    void snapshotIfNeeded() {
         RaftMember raft = member;
         if (raft != null && raft.needsSnapshot()) {
-            take(raft);
+            takeSnapshot(raft);
         }
     }
 
@@ -74,12 +74,12 @@ final class ConsumerSnapshotPolicy {
             return;
         }
         if (raft.view().applied() > raft.view().snapshotIndex()) {
-            take(raft);
+            takeSnapshot(raft);
         }
         scheduleTick(raft, period);
     }
 
-    private void take(RaftMember raft) {
+    private void takeSnapshot(RaftMember raft) {
         lastSnapshotAt = env.now();
         raft.snapshot(state.snapshot(), false);
     }

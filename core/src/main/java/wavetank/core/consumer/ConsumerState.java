@@ -22,11 +22,11 @@ public final class ConsumerState {
     /** A delivered message that is awaiting acknowledgment. Its ack wait started at {@code timeMicros}. */
     public record Pending(long consumerSeq, long timeMicros) {}
 
-    private long deliveredConsumer;
-    private long deliveredStream;
+    private long deliveredConsumerSeq;
+    private long deliveredStreamSeq;
     private long deliveredAt = -1;
-    private long floorConsumer;
-    private long floorStream;
+    private long ackFloorConsumerSeq;
+    private long ackFloorStreamSeq;
     private long ackedAt = -1;
     private final NavigableMap<Long, Pending> pending = new TreeMap<>();
 
@@ -45,20 +45,20 @@ public final class ConsumerState {
         return state;
     }
 
-    public long deliveredConsumer() {
-        return deliveredConsumer;
+    public long deliveredConsumerSeq() {
+        return deliveredConsumerSeq;
     }
 
-    public long deliveredStream() {
-        return deliveredStream;
+    public long deliveredStreamSeq() {
+        return deliveredStreamSeq;
     }
 
-    public long floorConsumer() {
-        return floorConsumer;
+    public long ackFloorConsumerSeq() {
+        return ackFloorConsumerSeq;
     }
 
-    public long floorStream() {
-        return floorStream;
+    public long ackFloorStreamSeq() {
+        return ackFloorStreamSeq;
     }
 
     /** Sets the time of the last acknowledgment, in virtual µs. */
@@ -106,7 +106,7 @@ public final class ConsumerState {
 
     /** Returns whether the consumer has delivered or skipped any message. */
     boolean hasStarted() {
-        return deliveredConsumer != 0 || deliveredStream != 0;
+        return deliveredConsumerSeq != 0 || deliveredStreamSeq != 0;
     }
 
     /**
@@ -114,27 +114,27 @@ public final class ConsumerState {
      * {@code needAck}).
      */
     public boolean needsAck(long streamSeq, AckPolicy policy) {
-        boolean isUnacked = streamSeq > floorStream
-                && (policy != AckPolicy.EXPLICIT || streamSeq > deliveredStream || pending.containsKey(streamSeq));
+        boolean isUnacked = streamSeq > ackFloorStreamSeq
+                && (policy != AckPolicy.EXPLICIT || streamSeq > deliveredStreamSeq || pending.containsKey(streamSeq));
         return isUnacked || redelivered.containsKey(streamSeq);
     }
 
     /** Applies a delivery (NATS {@code UpdateDelivered}). {@code now} is in virtual µs. */
     void applyDelivered(ConsumerOp.Delivered op, ConsumerConfig config, long now) {
         deliveredAt = now;
-        if (op.consumerSeq() <= floorConsumer) {
+        if (op.consumerSeq() <= ackFloorConsumerSeq) {
             return;
         }
         if (config.ackPolicy() == AckPolicy.NONE) {
-            floorConsumer = Math.max(deliveredConsumer, op.consumerSeq());
-            floorStream = Math.max(deliveredStream, op.streamSeq());
-        } else if (op.streamSeq() > deliveredStream) {
+            ackFloorConsumerSeq = Math.max(deliveredConsumerSeq, op.consumerSeq());
+            ackFloorStreamSeq = Math.max(deliveredStreamSeq, op.streamSeq());
+        } else if (op.streamSeq() > deliveredStreamSeq) {
             pending.put(op.streamSeq(), new Pending(op.consumerSeq(), op.timeMicros()));
         } else {
             pending.computeIfPresent(op.streamSeq(), (seq, entry) -> new Pending(entry.consumerSeq(), op.timeMicros()));
         }
-        deliveredConsumer = Math.max(deliveredConsumer, op.consumerSeq());
-        deliveredStream = Math.max(deliveredStream, op.streamSeq());
+        deliveredConsumerSeq = Math.max(deliveredConsumerSeq, op.consumerSeq());
+        deliveredStreamSeq = Math.max(deliveredStreamSeq, op.streamSeq());
         if (op.count() > 1 && config.ackPolicy() != AckPolicy.NONE) {
             if (config.maxDeliver() > 0 && op.count() > config.maxDeliver()) {
                 pending.remove(op.streamSeq());
@@ -148,12 +148,12 @@ public final class ConsumerState {
         ackedAt = now;
         redelivered.remove(op.streamSeq());
         Pending entry = pending.get(op.streamSeq());
-        if (op.consumerSeq() <= floorConsumer || entry == null) {
+        if (op.consumerSeq() <= ackFloorConsumerSeq || entry == null) {
             return;
         }
         if (policy.isCumulative()) {
-            floorConsumer = op.consumerSeq();
-            floorStream = op.streamSeq();
+            ackFloorConsumerSeq = op.consumerSeq();
+            ackFloorStreamSeq = op.streamSeq();
             pending.headMap(op.streamSeq() + 1).clear();
             redelivered.headMap(op.streamSeq() + 1).clear();
             return;
@@ -161,25 +161,25 @@ public final class ConsumerState {
         pending.remove(op.streamSeq());
         long consumerSeq = Math.min(op.consumerSeq(), entry.consumerSeq());
         if (pending.isEmpty()) {
-            floorConsumer = deliveredConsumer;
-            floorStream = deliveredStream;
-        } else if (consumerSeq == floorConsumer + 1) {
-            floorConsumer = consumerSeq;
-            floorStream = op.streamSeq();
+            ackFloorConsumerSeq = deliveredConsumerSeq;
+            ackFloorStreamSeq = deliveredStreamSeq;
+        } else if (consumerSeq == ackFloorConsumerSeq + 1) {
+            ackFloorConsumerSeq = consumerSeq;
+            ackFloorStreamSeq = op.streamSeq();
             Map.Entry<Long, Pending> next = pending.higherEntry(op.streamSeq());
             if (next != null) {
-                floorConsumer = next.getValue().consumerSeq() - 1;
-                floorStream = next.getKey() - 1;
+                ackFloorConsumerSeq = next.getValue().consumerSeq() - 1;
+                ackFloorStreamSeq = next.getKey() - 1;
             }
         }
     }
 
     /** Skips all messages below {@code nextSeq} (NATS {@code UpdateStarting}). */
     void skipTo(long nextSeq, AckPolicy policy) {
-        if (nextSeq - 1 > deliveredStream) {
-            deliveredStream = nextSeq - 1;
+        if (nextSeq - 1 > deliveredStreamSeq) {
+            deliveredStreamSeq = nextSeq - 1;
             if (policy == AckPolicy.NONE) {
-                floorStream = nextSeq - 1;
+                ackFloorStreamSeq = nextSeq - 1;
             }
         }
     }
@@ -197,43 +197,44 @@ public final class ConsumerState {
      * from the highest one that remains.
      */
     public void truncateTo(long lastSeq) {
-        if (floorStream > lastSeq) {
-            floorStream = lastSeq;
-            floorConsumer = deliveredConsumer;
+        if (ackFloorStreamSeq > lastSeq) {
+            ackFloorStreamSeq = lastSeq;
+            ackFloorConsumerSeq = deliveredConsumerSeq;
             pending.clear();
             redelivered.clear();
         }
         pending.tailMap(lastSeq + 1).clear();
         redelivered.tailMap(lastSeq + 1).clear();
-        deliveredStream = pending.isEmpty() ? floorStream : pending.lastKey();
-        deliveredConsumer = floorConsumer;
+        deliveredStreamSeq = pending.isEmpty() ? ackFloorStreamSeq : pending.lastKey();
+        deliveredConsumerSeq = ackFloorConsumerSeq;
         for (Pending entry : pending.values()) {
-            deliveredConsumer = Math.max(deliveredConsumer, entry.consumerSeq());
+            deliveredConsumerSeq = Math.max(deliveredConsumerSeq, entry.consumerSeq());
         }
     }
 
     public ConsumerSnapshot snapshot() {
         return new ConsumerSnapshot(
-                deliveredConsumer,
-                deliveredStream,
-                floorConsumer,
-                floorStream,
+                deliveredConsumerSeq,
+                deliveredStreamSeq,
+                ackFloorConsumerSeq,
+                ackFloorStreamSeq,
                 Collections.unmodifiableSortedMap(new TreeMap<>(pending)),
                 Collections.unmodifiableSortedMap(new TreeMap<>(redelivered)));
     }
 
     /** Loads a snapshot unless it is older than the current state. */
     public void restore(ConsumerSnapshot snapshot) {
-        if (snapshot.deliveredConsumer() >= deliveredConsumer && snapshot.floorStream() >= floorStream) {
+        if (snapshot.deliveredConsumerSeq() >= deliveredConsumerSeq
+                && snapshot.ackFloorStreamSeq() >= ackFloorStreamSeq) {
             load(snapshot);
         }
     }
 
     private void load(ConsumerSnapshot snapshot) {
-        deliveredConsumer = snapshot.deliveredConsumer();
-        deliveredStream = snapshot.deliveredStream();
-        floorConsumer = snapshot.floorConsumer();
-        floorStream = snapshot.floorStream();
+        deliveredConsumerSeq = snapshot.deliveredConsumerSeq();
+        deliveredStreamSeq = snapshot.deliveredStreamSeq();
+        ackFloorConsumerSeq = snapshot.ackFloorConsumerSeq();
+        ackFloorStreamSeq = snapshot.ackFloorStreamSeq();
         pending.clear();
         pending.putAll(snapshot.pending());
         redelivered.clear();
@@ -241,11 +242,11 @@ public final class ConsumerState {
     }
 
     SequenceInfo deliveredInfo(WallClock clock) {
-        return new SequenceInfo(deliveredConsumer, deliveredStream, toApiTime(clock, deliveredAt));
+        return new SequenceInfo(deliveredConsumerSeq, deliveredStreamSeq, toApiTime(clock, deliveredAt));
     }
 
-    SequenceInfo floorInfo(WallClock clock) {
-        return new SequenceInfo(floorConsumer, floorStream, toApiTime(clock, ackedAt));
+    SequenceInfo ackFloorInfo(WallClock clock) {
+        return new SequenceInfo(ackFloorConsumerSeq, ackFloorStreamSeq, toApiTime(clock, ackedAt));
     }
 
     private static Instant toApiTime(WallClock clock, long micros) {

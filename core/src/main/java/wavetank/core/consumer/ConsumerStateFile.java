@@ -62,22 +62,22 @@ public final class ConsumerStateFile {
         Writer file = new Writer();
         file.bytes.add(MAGIC);
         file.bytes.add(VERSION);
-        file.writeVarint(state.floorConsumer());
-        file.writeVarint(state.floorStream());
-        file.writeVarint(state.deliveredConsumer());
-        file.writeVarint(state.deliveredStream());
+        file.writeVarint(state.ackFloorConsumerSeq());
+        file.writeVarint(state.ackFloorStreamSeq());
+        file.writeVarint(state.deliveredConsumerSeq());
+        file.writeVarint(state.deliveredStreamSeq());
         file.writeVarint(state.pending().size());
         if (!state.pending().isEmpty()) {
             file.writeSignedVarint(epoch);
         }
         for (Map.Entry<Long, ConsumerState.Pending> entry : state.pending().entrySet()) {
-            file.writeVarint(entry.getKey() - state.floorStream());
-            file.writeVarint(entry.getValue().consumerSeq() - state.floorConsumer());
+            file.writeVarint(entry.getKey() - state.ackFloorStreamSeq());
+            file.writeVarint(entry.getValue().consumerSeq() - state.ackFloorConsumerSeq());
             file.writeSignedVarint(-entry.getValue().timeMicros() / Micros.SECOND);
         }
         file.writeVarint(state.redelivered().size());
         for (Map.Entry<Long, Integer> entry : state.redelivered().entrySet()) {
-            file.writeVarint(entry.getKey() - state.floorStream());
+            file.writeVarint(entry.getKey() - state.ackFloorStreamSeq());
             file.writeVarint(entry.getValue());
         }
         return file.bytes.toByteArray();
@@ -133,19 +133,20 @@ public final class ConsumerStateFile {
             if (bytes.length < 2 || bytes[0] != MAGIC || bytes[1] != VERSION) {
                 return null;
             }
-            long floorConsumer = readVarint();
-            long floorStream = readVarint();
-            long deliveredConsumer = readVarint();
-            long deliveredStream = readVarint();
-            if (isTruncated || (floorConsumer | floorStream | deliveredConsumer | deliveredStream) < 0) {
+            long ackFloorConsumerSeq = readVarint();
+            long ackFloorStreamSeq = readVarint();
+            long deliveredConsumerSeq = readVarint();
+            long deliveredStreamSeq = readVarint();
+            if (isTruncated
+                    || (ackFloorConsumerSeq | ackFloorStreamSeq | deliveredConsumerSeq | deliveredStreamSeq) < 0) {
                 return null;
             }
             SortedMap<Long, ConsumerState.Pending> pending = new TreeMap<>();
             long pendingCount = readVarint();
             long base = pendingCount == 0 ? 0 : readSignedVarint() - epoch;
             for (long i = 0; i != pendingCount; i++) {
-                long streamSeq = floorStream + readVarint();
-                long consumerSeq = floorConsumer + readVarint();
+                long streamSeq = ackFloorStreamSeq + readVarint();
+                long consumerSeq = ackFloorConsumerSeq + readVarint();
                 long seconds = base - readSignedVarint();
                 if (isTruncated || streamSeq <= 0) {
                     return null;
@@ -158,11 +159,16 @@ public final class ConsumerStateFile {
                 long streamSeq = readVarint();
                 long count = readVarint();
                 if (streamSeq > 0 && count > 0) {
-                    redelivered.put(floorStream + streamSeq, (int) Math.min(count, Integer.MAX_VALUE));
+                    redelivered.put(ackFloorStreamSeq + streamSeq, (int) Math.min(count, Integer.MAX_VALUE));
                 }
             }
             return new ConsumerSnapshot(
-                    deliveredConsumer, deliveredStream, floorConsumer, floorStream, pending, redelivered);
+                    deliveredConsumerSeq,
+                    deliveredStreamSeq,
+                    ackFloorConsumerSeq,
+                    ackFloorStreamSeq,
+                    pending,
+                    redelivered);
         }
 
         private long readVarint() {

@@ -34,13 +34,13 @@ final class FlowControl {
     /**
      * Accounts for a sent message and returns whether a flow control request is due.
      *
-     * @param isFull whether delivery is blocked by {@code max_ack_pending} until a flow control response
+     * @param isAtMaxAckPending whether delivery is blocked by {@code max_ack_pending} until a flow control response
      *     acknowledges messages
      */
-    boolean onSent(int size, boolean isFull) {
+    boolean onSent(int size, boolean isAtMaxAckPending) {
         outstandingBytes += size;
         if (pendingReply.isEmpty()) {
-            return isFull || outstandingBytes > window / 2;
+            return isAtMaxAckPending || outstandingBytes > window / 2;
         }
         if (outstandingBytes - bytesCoveredByRequest >= window) {
             bytesCoveredByRequest += size;

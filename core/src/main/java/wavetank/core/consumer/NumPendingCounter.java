@@ -28,7 +28,7 @@ final class NumPendingCounter {
     private long count = UNCOUNTED;
 
     /** The stream's last sequence at the last recount (NATS {@code npf}). */
-    private long countedTo;
+    private long lastSeqAtRecount;
 
     NumPendingCounter(StreamStore store, ConsumerConfig config, List<String> filters) {
         this.store = store;
@@ -45,7 +45,7 @@ final class NumPendingCounter {
         filters = newFilters;
         countsLastPerSubject = countsLastPerSubject(config);
         if (filtersChanged) {
-            countFrom(nextSeq);
+            recountFrom(nextSeq);
         }
     }
 
@@ -53,17 +53,17 @@ final class NumPendingCounter {
      * Invalidates the count. The recount is deferred to the next read. With the last-per-subject policy it runs
      * immediately, because a message stored in the meantime would change the result.
      */
-    void recount(long nextSeq) {
+    void invalidate(long nextSeq) {
         count = UNCOUNTED;
         if (countsLastPerSubject) {
-            countFrom(nextSeq);
+            recountFrom(nextSeq);
         }
     }
 
-    private void countFrom(long nextSeq) {
-        countedTo = store.lastSeq();
+    private void recountFrom(long nextSeq) {
+        lastSeqAtRecount = store.lastSeq();
         count = countsLastPerSubject
-                ? MessageSearch.lastSeqPerSubject(store, filters, countedTo).stream()
+                ? MessageSearch.lastSeqPerSubject(store, filters, lastSeqAtRecount).stream()
                         .filter(seq -> seq >= nextSeq)
                         .count()
                 : store.countFrom(nextSeq, filters);
@@ -71,7 +71,7 @@ final class NumPendingCounter {
 
     long get(long nextSeq) {
         if (count == UNCOUNTED) {
-            countFrom(nextSeq);
+            recountFrom(nextSeq);
         }
         return Math.max(0, count);
     }
@@ -93,7 +93,7 @@ final class NumPendingCounter {
 
     /** Counts a new matching message. */
     void onStored(long seq) {
-        count += count == UNCOUNTED || seq <= countedTo ? 0 : 1;
+        count += count == UNCOUNTED || seq <= lastSeqAtRecount ? 0 : 1;
     }
 
     /** Subtracts a message that was delivered or removed. */

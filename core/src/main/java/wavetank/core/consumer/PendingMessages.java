@@ -30,7 +30,7 @@ final class PendingMessages {
      * Margin added to ack deadlines so that messages with similar deadlines expire in the same check (NATS
      * {@code ackWaitDelay}).
      */
-    private static final long ACK_WAIT_SLACK = MILLISECOND;
+    private static final long ACK_WAIT_MARGIN = MILLISECOND;
 
     private static final long NAK_CHECK_DELAY = 10 * MILLISECOND;
 
@@ -82,8 +82,8 @@ final class PendingMessages {
 
     private long nextStreamSeq;
     private long nextConsumerSeq;
-    private long floorConsumer;
-    private long floorStream;
+    private long ackFloorConsumerSeq;
+    private long ackFloorStreamSeq;
     private final NavigableMap<Long, PendingEntry> pending = new TreeMap<>();
 
     /** Redelivery counts by stream sequence. */
@@ -94,16 +94,16 @@ final class PendingMessages {
 
     /**
      * Stream sequences still to deliver under the last-per-subject policy: the last message of each subject when the
-     * consumer was created. Normal delivery then continues at {@link #resumeAt}.
+     * consumer was created. Normal delivery then continues at {@link #resumeSeq}.
      */
     private final List<Long> lastPerSubject = new ArrayList<>();
 
-    private long resumeAt;
+    private long resumeSeq;
 
     private final NumPendingCounter numPending;
 
     /** Time of the next check for overdue acknowledgments, or {@code NEVER}. */
-    private long checkAt = NEVER;
+    private long nextAckCheckAt = NEVER;
 
     PendingMessages(StreamStore store, ConsumerConfig config, List<String> filters, ChangeListener listener) {
         this.store = store;
@@ -117,37 +117,37 @@ final class PendingMessages {
 
     /** Loads the replicated state. Pending messages keep their timestamps and are checked for expiry immediately. */
     void restore(ConsumerState state, long now) {
-        nextStreamSeq = state.deliveredStream() + 1;
-        nextConsumerSeq = state.deliveredConsumer() + 1;
-        floorConsumer = state.floorConsumer();
-        floorStream = state.floorStream();
+        nextStreamSeq = state.deliveredStreamSeq() + 1;
+        nextConsumerSeq = state.deliveredConsumerSeq() + 1;
+        ackFloorConsumerSeq = state.ackFloorConsumerSeq();
+        ackFloorStreamSeq = state.ackFloorStreamSeq();
         pending.clear();
         state.pending().forEach((seq, p) -> pending.put(seq, new PendingEntry(p.consumerSeq(), p.timeMicros())));
         redelivered.clear();
         redelivered.putAll(state.redelivered());
         redeliveryQueue.clear();
         lastPerSubject.clear();
-        checkAt = pending.isEmpty() ? NEVER : now;
-        recount();
+        nextAckCheckAt = pending.isEmpty() ? NEVER : now;
+        recountNumPending();
     }
 
     /** Returns the ack floor: every stream sequence up to it is acknowledged or precedes the consumer's start. */
-    long floorStream() {
-        return floorStream;
+    long ackFloorStreamSeq() {
+        return ackFloorStreamSeq;
     }
 
     /** Positions a new consumer at its start sequence. */
     void startAt(StartSequence start) {
         nextStreamSeq = start.nextSeq();
-        floorStream = nextStreamSeq - 1;
+        ackFloorStreamSeq = nextStreamSeq - 1;
         lastPerSubject.addAll(start.lastPerSubject());
-        resumeAt = start.resumeAt();
-        recount();
+        resumeSeq = start.resumeSeq();
+        recountNumPending();
     }
 
     void update(ConsumerConfig newConfig, List<String> newFilters, long now) {
-        if (newConfig.ackWaitNanos() != config.ackWaitNanos() && checkAt != NEVER) {
-            checkAt = now + 100 * MILLISECOND;
+        if (newConfig.ackWaitNanos() != config.ackWaitNanos() && nextAckCheckAt != NEVER) {
+            nextAckCheckAt = now + 100 * MILLISECOND;
         }
         config = newConfig;
         filters = newFilters;
@@ -184,8 +184,8 @@ final class PendingMessages {
     }
 
     /** Recounts the undelivered messages. */
-    void recount() {
-        numPending.recount(nextStreamSeq);
+    void recountNumPending() {
+        numPending.invalidate(nextStreamSeq);
     }
 
     /** Returns the number of messages queued for redelivery. */
@@ -200,7 +200,7 @@ final class PendingMessages {
     }
 
     boolean needsAck(long streamSeq) {
-        boolean isUnacked = streamSeq > floorStream
+        boolean isUnacked = streamSeq > ackFloorStreamSeq
                 && (config.ackPolicy() != AckPolicy.EXPLICIT
                         || streamSeq >= nextStreamSeq
                         || pending.containsKey(streamSeq));
@@ -268,8 +268,8 @@ final class PendingMessages {
         StoredMessage message = store.get(seq);
         nextStreamSeq = seq + 1;
         if (lastPerSubject.isEmpty()) {
-            nextStreamSeq = resumeAt;
-            listener.onSkipped(resumeAt - 1);
+            nextStreamSeq = resumeSeq;
+            listener.onSkipped(resumeSeq - 1);
         }
         if (message == null) {
             return null; // the next call continues with the following sequence
@@ -298,8 +298,8 @@ final class PendingMessages {
         // Advance the ack floor before notifying the listener, because a stream with interest retention reads it during
         // the callback.
         if (needsNoAck) {
-            floorConsumer = consumerSeq;
-            floorStream = seq;
+            ackFloorConsumerSeq = consumerSeq;
+            ackFloorStreamSeq = seq;
         }
         listener.onDelivered(consumerSeq, seq, next.count(), next.message().timeMicros());
         if (needsNoAck) {
@@ -312,7 +312,7 @@ final class PendingMessages {
             existing.since = now;
         }
         if (ackWait(seq) > 0) {
-            checkAt = Math.min(checkAt, now + ackWait(seq) + ACK_WAIT_SLACK);
+            nextAckCheckAt = Math.min(nextAckCheckAt, now + ackWait(seq) + ACK_WAIT_MARGIN);
         }
         return consumerSeq;
     }
@@ -375,11 +375,11 @@ final class PendingMessages {
             return AckOutcome.IGNORED;
         }
         if (config.ackPolicy().isCumulative()) {
-            if (consumerSeq <= floorConsumer || streamSeq <= floorStream) {
+            if (consumerSeq <= ackFloorConsumerSeq || streamSeq <= ackFloorStreamSeq) {
                 return AckOutcome.DUPLICATE;
             }
-            floorConsumer = consumerSeq;
-            floorStream = streamSeq;
+            ackFloorConsumerSeq = consumerSeq;
+            ackFloorStreamSeq = streamSeq;
             pending.headMap(streamSeq + 1).clear();
             redelivered.headMap(streamSeq + 1).clear();
             redeliveryQueue.removeIf(seq -> seq <= streamSeq);
@@ -400,15 +400,15 @@ final class PendingMessages {
     /** Advances the ack floors after a message has left the pending set (NATS {@code moveAckFloor}). */
     private void advanceAckFloor(long consumerSeq, long streamSeq) {
         if (pending.isEmpty()) {
-            floorConsumer = nextConsumerSeq - 1;
-            floorStream = nextStreamSeq - 1;
-        } else if (consumerSeq == floorConsumer + 1) {
-            floorConsumer = consumerSeq;
-            floorStream = streamSeq;
+            ackFloorConsumerSeq = nextConsumerSeq - 1;
+            ackFloorStreamSeq = nextStreamSeq - 1;
+        } else if (consumerSeq == ackFloorConsumerSeq + 1) {
+            ackFloorConsumerSeq = consumerSeq;
+            ackFloorStreamSeq = streamSeq;
             Map.Entry<Long, PendingEntry> next = pending.higherEntry(streamSeq);
             if (next != null) {
-                floorStream = next.getKey() - 1;
-                floorConsumer = next.getValue().consumerSeq - 1;
+                ackFloorStreamSeq = next.getKey() - 1;
+                ackFloorConsumerSeq = next.getValue().consumerSeq - 1;
             }
         }
     }
@@ -417,14 +417,14 @@ final class PendingMessages {
     boolean nak(Acknowledgment ack, long now) {
         long seq = ack.streamSeq();
         PendingEntry pendingEntry = pending.get(seq);
-        if (pendingEntry == null || ack.consumerSeq() <= floorConsumer || ack.consumerSeq() > nextConsumerSeq) {
+        if (pendingEntry == null || ack.consumerSeq() <= ackFloorConsumerSeq || ack.consumerSeq() > nextConsumerSeq) {
             return false;
         }
         if (ack.delayMicros() > 0) {
             redeliveryQueue.remove(seq);
             pendingEntry.since = now - config.ackWaitNanos() / NANOS_PER_MICRO + ack.delayMicros();
             listener.onDelivered(pendingEntry.consumerSeq, seq, ack.deliveries(), pendingEntry.since);
-            checkAt = Math.min(checkAt, now + NAK_CHECK_DELAY);
+            nextAckCheckAt = Math.min(nextAckCheckAt, now + NAK_CHECK_DELAY);
         } else {
             redeliveryQueue.add(seq);
         }
@@ -444,7 +444,7 @@ final class PendingMessages {
 
     /** Returns the time at which to call {@link #checkPending}, or {@code NEVER}. */
     long deadline() {
-        return checkAt;
+        return nextAckCheckAt;
     }
 
     /**
@@ -454,10 +454,10 @@ final class PendingMessages {
      */
     void checkPending(long now) {
         if (config.ackWaitNanos() == 0) {
-            checkAt = NEVER;
+            nextAckCheckAt = NEVER;
             return;
         }
-        long nextCheckAt = now + ackWaitAfter(config.backoffNanos().size() - 1) + ACK_WAIT_SLACK;
+        long nextCheckAt = now + ackWaitAfter(config.backoffNanos().size() - 1) + ACK_WAIT_MARGIN;
         LongList expired = new LongArrayList();
         for (Map.Entry<Long, PendingEntry> entry : pending.entrySet()) {
             long due = entry.getValue().since + ackWait(entry.getKey());
@@ -474,12 +474,12 @@ final class PendingMessages {
                 acknowledge(seq, pendingEntry.consumerSeq);
             } else if (pendingEntry != null && !redeliveryQueue.contains(seq) && !dropIfMaxDeliveries(seq)) {
                 overdue.add(seq);
-                nextCheckAt = Math.min(nextCheckAt, now + ackWaitAfter(redeliveryCount(seq) + 1) + ACK_WAIT_SLACK);
+                nextCheckAt = Math.min(nextCheckAt, now + ackWaitAfter(redeliveryCount(seq) + 1) + ACK_WAIT_MARGIN);
             }
         }
         redeliveryQueue.addAll(overdue);
         shiftTimestamps(overdue, now);
-        checkAt = pending.isEmpty() ? NEVER : nextCheckAt;
+        nextAckCheckAt = pending.isEmpty() ? NEVER : nextCheckAt;
     }
 
     /**
@@ -545,19 +545,19 @@ final class PendingMessages {
 
     /** Handles the removal of a matching message from the stream. */
     void onRemoved(StoredMessage message) {
-        discountRemoved(message.seq());
-        releaseRemoved(message.seq());
+        decrementNumPendingIfUndelivered(message.seq());
+        clearStateOfRemovedMessage(message.seq());
     }
 
     /** Subtracts a removed message from the undelivered count if it had not been delivered. */
-    void discountRemoved(long seq) {
+    void decrementNumPendingIfUndelivered(long seq) {
         if (seq >= nextStreamSeq) {
             numPending.decrement();
         }
     }
 
     /** Releases the pending or redelivery state of a removed message. */
-    void releaseRemoved(long seq) {
+    void clearStateOfRemovedMessage(long seq) {
         if (pending.containsKey(seq)) {
             terminateDeleted(seq);
         } else if (redelivered.remove(seq) != null) {
@@ -597,22 +597,22 @@ final class PendingMessages {
     /** Drops all state below sequence {@code firstSeq} (NATS {@code purge}). */
     private void purgeBelow(long firstSeq, boolean includeInteriorDeletes) {
         nextStreamSeq = Math.max(nextStreamSeq, firstSeq);
-        if (floorStream < firstSeq) {
-            floorStream = firstSeq - 1;
+        if (ackFloorStreamSeq < firstSeq) {
+            ackFloorStreamSeq = firstSeq - 1;
             for (Map.Entry<Long, PendingEntry> entry : new TreeMap<>(pending).entrySet()) {
                 long seq = entry.getKey();
                 if (seq < firstSeq || (includeInteriorDeletes && store.get(seq) == null)) {
                     pending.remove(seq);
                     redelivered.remove(seq);
                     listener.onAcknowledged(entry.getValue().consumerSeq, seq);
-                    floorConsumer = Math.max(floorConsumer, entry.getValue().consumerSeq);
+                    ackFloorConsumerSeq = Math.max(ackFloorConsumerSeq, entry.getValue().consumerSeq);
                 }
             }
         }
         if (pending.isEmpty()) {
             redelivered.clear();
-            floorConsumer = nextConsumerSeq - 1;
-            floorStream = nextStreamSeq - 1;
+            ackFloorConsumerSeq = nextConsumerSeq - 1;
+            ackFloorStreamSeq = nextStreamSeq - 1;
         }
         redeliveryQueue.clear();
     }
@@ -623,6 +623,11 @@ final class PendingMessages {
         pending.forEach((seq, pendingEntry) ->
                 copy.put(seq, new ConsumerState.Pending(pendingEntry.consumerSeq, pendingEntry.since)));
         return new ConsumerSnapshot(
-                lastConsumerSeq(), lastStreamSeq(), floorConsumer, floorStream, copy, new TreeMap<>(redelivered));
+                lastConsumerSeq(),
+                lastStreamSeq(),
+                ackFloorConsumerSeq,
+                ackFloorStreamSeq,
+                copy,
+                new TreeMap<>(redelivered));
     }
 }

@@ -13,7 +13,7 @@ import wavetank.core.kernel.RandomStream;
  */
 final class PinnedClient {
     private static final int ID_LENGTH = 22;
-    private static final int CHARS_PER_DRAW = 10;
+    private static final int CHARS_PER_RANDOM_VALUE = 10;
 
     /** Listener for pin changes. */
     interface Listener {
@@ -27,7 +27,7 @@ final class PinnedClient {
     private final Listener listener;
     private String id = "";
     private String group = "";
-    private long since;
+    private long pinnedAt;
     private long expiresAt = NEVER;
 
     PinnedClient(ServerContext env, Listener listener) {
@@ -53,19 +53,19 @@ final class PinnedClient {
         StringBuilder chars = new StringBuilder();
         for (int part = 0; chars.length() < ID_LENGTH; part++) {
             long bits = env.random().bits(RandomStream.IDS, env.server(), env.now(), part);
-            chars.append(NameHash.fromRandomBits(bits, CHARS_PER_DRAW));
+            chars.append(NameHash.fromRandomBits(bits, CHARS_PER_RANDOM_VALUE));
         }
         id = chars.substring(0, ID_LENGTH);
         group = newGroup;
-        since = env.now();
-        expiresAt = since + timeoutMicros;
+        pinnedAt = env.now();
+        expiresAt = pinnedAt + timeoutMicros;
         listener.onPinned(group, id);
         return id;
     }
 
     /** Extends the pin if the given id is the current pin id. */
-    void refresh(String clientId, long timeoutMicros) {
-        if (!id.isEmpty() && clientId.equals(id)) {
+    void refresh(String pinId, long timeoutMicros) {
+        if (!id.isEmpty() && pinId.equals(id)) {
             expiresAt = env.now() + timeoutMicros;
         }
     }
@@ -93,6 +93,6 @@ final class PinnedClient {
     ConsumerInfo.Pinned info() {
         return id.isEmpty()
                 ? ConsumerInfo.Pinned.NONE
-                : new ConsumerInfo.Pinned(id, env.clock().at(since));
+                : new ConsumerInfo.Pinned(id, env.clock().at(pinnedAt));
     }
 }

@@ -74,7 +74,7 @@ final class PullQueue {
     private int maxWaiting;
 
     /** Virtual time (µs) at which {@link #sweep} last checked the waiting requests. */
-    private long sweptAt = -SECOND;
+    private long lastSweepAt = -SECOND;
 
     PullQueue(StatusMessages statusMessages, Callbacks callbacks) {
         this.statusMessages = statusMessages;
@@ -115,7 +115,7 @@ final class PullQueue {
      * Returns whether a second has passed since {@link #sweep} last checked the waiting requests (NATS {@code lwqic}).
      */
     boolean isSweepDue(long now) {
-        return now - sweptAt >= SECOND;
+        return now - lastSweepAt >= SECOND;
     }
 
     /** Returns the total number of messages that the waiting requests still need. */
@@ -253,7 +253,7 @@ final class PullQueue {
      * @param isAtEndOfStream whether no message is available, which ends no-wait requests
      */
     void sweep(long now, boolean isAtEndOfStream) {
-        sweptAt = waiting.isEmpty() ? sweptAt : now;
+        lastSweepAt = waiting.isEmpty() ? lastSweepAt : now;
         for (PullRequest request : List.copyOf(waiting)) {
             boolean isExpired = request.isExpired(now);
             if (isExpired || isAtEndOfStream && request.options.noWait()) {

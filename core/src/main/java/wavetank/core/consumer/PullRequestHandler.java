@@ -20,7 +20,7 @@ final class PullRequestHandler implements PullQueue.Callbacks {
      * Time during which a new request is assumed to have a subscriber, because the subscription may not have propagated
      * across a gateway yet (NATS {@code defaultGatewayRecentSubExpiration}).
      */
-    private static final long GATEWAY_INTEREST_GRACE = 2 * SECOND;
+    private static final long GATEWAY_INTEREST_GRACE_PERIOD = 2 * SECOND;
 
     private final ConsumerNode node;
     private final ServerContext env;
@@ -170,7 +170,7 @@ final class PullRequestHandler implements PullQueue.Callbacks {
     }
 
     /** Removes the pin if it has expired. */
-    void checkPin() {
+    void checkPinTimeout() {
         pin.checkTimeout();
     }
 
@@ -188,7 +188,7 @@ final class PullRequestHandler implements PullQueue.Callbacks {
                 ? env.outbox().hasInterest(node.account(), reply.subject())
                 : env.outbox().isConnected(reply);
         return hasInterest
-                || env.now() - request.receivedAt < GATEWAY_INTEREST_GRACE
+                || env.now() - request.receivedAt < GATEWAY_INTEREST_GRACE_PERIOD
                         && env.outbox().hasGateways();
     }
 

@@ -17,16 +17,16 @@ import wavetank.core.kernel.RandomStream;
  * {@code updateDeliveryInterest}).
  */
 final class PushTarget {
-    private static final int FLOW_ID_LENGTH = 4;
+    private static final int FLOW_CONTROL_ID_LENGTH = 4;
 
     private final ServerContext env;
     private final Outbox outbox;
     private final StatusMessages statusMessages;
     private final Outbox.Interest interest;
     private final long heartbeatInterval;
-    private final String flowSubject;
+    private final String flowControlSubjectPrefix;
     private final Runnable interestListener;
-    private final @Nullable FlowControl flow;
+    private final @Nullable FlowControl flowControl;
     private boolean hasInterest;
     private long heartbeatAt;
 
@@ -40,10 +40,10 @@ final class PushTarget {
         this.env = env;
         this.outbox = env.outbox();
         this.statusMessages = statusMessages;
-        this.flowSubject = "$JS.FC." + node.stream() + "." + node.name() + ".";
+        this.flowControlSubjectPrefix = "$JS.FC." + node.stream() + "." + node.name() + ".";
         this.interest = new Outbox.Interest(node.account(), config.deliverSubject(), config.deliverGroup());
         this.heartbeatInterval = config.idleHeartbeatNanos() / NANOS_PER_MICRO;
-        this.flow = config.flowControl() ? new FlowControl() : null;
+        this.flowControl = config.flowControl() ? new FlowControl() : null;
         this.interestListener = interestListener;
         resetHeartbeat(env.now());
         outbox.addInterestListener(interest, interestListener);
@@ -71,12 +71,12 @@ final class PushTarget {
     }
 
     @Nullable
-    FlowControl flow() {
-        return flow;
+    FlowControl flowControl() {
+        return flowControl;
     }
 
     boolean canAcceptMore() {
-        return hasInterest && (flow == null || !flow.isStalled());
+        return hasInterest && (flowControl == null || !flowControl.isStalled());
     }
 
     /** Clears the interest after a delivery reached no subscriber. */
@@ -91,14 +91,14 @@ final class PushTarget {
      */
     void onSent(int size, boolean isFull, long now) {
         resetHeartbeat(now);
-        if (flow != null && flow.onSent(size, isFull)) {
-            sendFlowControlRequest(flow, now);
+        if (flowControl != null && flowControl.onSent(size, isFull)) {
+            sendFlowControlRequest(flowControl, now);
         }
     }
 
     private void sendFlowControlRequest(FlowControl control, long now) {
-        long bits = env.random().bits(RandomStream.IDS, env.server(), now, flowSubject.hashCode());
-        String reply = flowSubject + NameHash.fromRandomBits(bits, FLOW_ID_LENGTH);
+        long bits = env.random().bits(RandomStream.IDS, env.server(), now, flowControlSubjectPrefix.hashCode());
+        String reply = flowControlSubjectPrefix + NameHash.fromRandomBits(bits, FLOW_CONTROL_ID_LENGTH);
         control.onRequestSent(reply);
         outbox.deliver(inbox(), statusMessages.flowControl(reply));
     }
@@ -110,9 +110,12 @@ final class PushTarget {
     void sendHeartbeatIfDue(long now, boolean needsResponse) {
         if (heartbeatAt <= now) {
             if (hasInterest) {
-                outbox.deliver(inbox(), statusMessages.heartbeat(flow == null ? "" : flow.pendingReply()));
-                if (needsResponse && flow != null && flow.pendingReply().isEmpty()) {
-                    sendFlowControlRequest(flow, now);
+                outbox.deliver(
+                        inbox(), statusMessages.heartbeat(flowControl == null ? "" : flowControl.pendingReply()));
+                if (needsResponse
+                        && flowControl != null
+                        && flowControl.pendingReply().isEmpty()) {
+                    sendFlowControlRequest(flowControl, now);
                 }
             }
             resetHeartbeat(now);

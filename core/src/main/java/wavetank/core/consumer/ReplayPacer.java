@@ -11,7 +11,7 @@ final class ReplayPacer {
     private static final long NONE = Long.MIN_VALUE;
 
     private final long lastSeq;
-    private long lastTime = NONE;
+    private long previousStoredAt = NONE;
     private boolean isFinished;
 
     /** Creates a pacer for the messages up to {@code lastSeq}. */
@@ -21,8 +21,8 @@ final class ReplayPacer {
 
     /** Returns the delay before delivering a message that was stored at {@code storedAt}. */
     long delay(long storedAt) {
-        long delay = lastTime == NONE || isFinished ? 0 : storedAt - lastTime;
-        lastTime = storedAt;
+        long delay = previousStoredAt == NONE || isFinished ? 0 : storedAt - previousStoredAt;
+        previousStoredAt = storedAt;
         return delay > Micros.MILLISECOND ? delay : 0;
     }
 

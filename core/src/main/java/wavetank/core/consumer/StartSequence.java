@@ -15,9 +15,9 @@ import wavetank.core.stream.store.StreamStore;
  *
  * @param nextSeq the first stream sequence to consider
  * @param lastPerSubject for the last-per-subject policy, the sequences to deliver first; normal delivery then
- *     continues at {@code resumeAt}
+ *     continues at {@code resumeSeq}
  */
-record StartSequence(long nextSeq, List<Long> lastPerSubject, long resumeAt) {
+record StartSequence(long nextSeq, List<Long> lastPerSubject, long resumeSeq) {
     /** Selects the start position. An empty filter list matches all subjects. */
     static StartSequence select(ConsumerConfig config, StreamStore store, List<String> filters, WallClock clock) {
         MessageSearch search = new MessageSearch(store, clock);
@@ -41,8 +41,8 @@ record StartSequence(long nextSeq, List<Long> lastPerSubject, long resumeAt) {
     }
 
     /** Returns a copy that starts at sequence 1. */
-    StartSequence withFirstSeq() {
-        return new StartSequence(1, lastPerSubject, resumeAt);
+    StartSequence withNextSeqOne() {
+        return new StartSequence(1, lastPerSubject, resumeSeq);
     }
 
     /**

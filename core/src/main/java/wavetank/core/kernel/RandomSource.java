@@ -15,16 +15,16 @@ public final class RandomSource {
 
     /** Returns 64 random bits. */
     public long bits(RandomStream randomStream, long a, long b, long c) {
-        return bits(streamKey(streamKey(randomStream, a), b), c);
+        return bits(partialHash(partialHash(randomStream, a), b), c);
     }
 
     /** Returns the partial hash of a stream and its first key. Callers can cache it to speed up repeated draws. */
-    public long streamKey(RandomStream randomStream, long a) {
+    public long partialHash(RandomStream randomStream, long a) {
         return mix((seed + randomStream.id * GAMMA) ^ a * 0xD6E8FEB86659FD93L);
     }
 
     /** Extends a partial hash with the second key. */
-    public static long streamKey(long key, long b) {
+    public static long partialHash(long key, long b) {
         return mix(key ^ b * 0xA0761D6478BD642FL);
     }
 
@@ -48,7 +48,7 @@ public final class RandomSource {
     }
 
     /** Returns a uniform value in [0, 1). */
-    public double unit(RandomStream randomStream, long a, long b, long c) {
+    public double uniformDouble(RandomStream randomStream, long a, long b, long c) {
         return (bits(randomStream, a, b, c) >>> 11) * 0x1.0p-53;
     }
 

@@ -56,14 +56,14 @@ public record ConsumerAssignment(
      * the error only after the assignment has committed (NATS {@code addConsumerWithAssignment}).
      */
     public @Nullable ApiError creationError() {
-        if (config.durableName().length() > StreamConfigValidator.MAX_NAME) {
-            return ApiErrors.consumerNameTooLong(StreamConfigValidator.MAX_NAME);
+        if (config.durableName().length() > StreamConfigValidator.MAX_NAME_LENGTH) {
+            return ApiErrors.consumerNameTooLong(StreamConfigValidator.MAX_NAME_LENGTH);
         }
         if (hasFilterOverlap) {
             return ApiErrors.CONSUMER_WQ_NOT_UNIQUE;
         }
         boolean isFile = group.storage() == Storage.FILE;
-        return isFile && name.length() > StreamConfigValidator.MAX_NAME ? STORE_CREATION_FAILED : null;
+        return isFile && name.length() > StreamConfigValidator.MAX_NAME_LENGTH ? STORE_CREATION_FAILED : null;
     }
 
     public ConsumerAssignment withGroup(GroupAssignment newGroup) {

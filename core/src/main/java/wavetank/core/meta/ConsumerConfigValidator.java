@@ -19,8 +19,8 @@ import wavetank.core.kernel.Micros;
 /** Validates consumer configurations and updates (NATS {@code checkConsumerCfg}, {@code checkNewConsumerConfig}). */
 final class ConsumerConfigValidator {
     private static final long MILLISECOND_NANOS = Micros.MILLISECOND * Micros.NANOS_PER_MICRO;
-    private static final int MAX_DESCRIPTION = 4_096;
-    private static final int MAX_METADATA = 131_072;
+    private static final int MAX_DESCRIPTION_LENGTH = 4_096;
+    private static final int MAX_METADATA_SIZE = 131_072;
     private static final String GROUP_NAME_PATTERN = "[a-zA-Z0-9/_=-]{1,16}";
     private static final String INVALID_CHARACTERS_SUFFIX = " can not contain '.', '*', '>', '\\', '/'";
 
@@ -85,8 +85,8 @@ final class ConsumerConfigValidator {
         if (hasTooManyBackoffSteps && !config.backoffNanos().isEmpty()) {
             return ApiErrors.CONSUMER_MAX_DELIVER_BACKOFF;
         }
-        return config.description().length() > MAX_DESCRIPTION
-                ? ApiErrors.consumerDescriptionTooLong(MAX_DESCRIPTION)
+        return config.description().length() > MAX_DESCRIPTION_LENGTH
+                ? ApiErrors.consumerDescriptionTooLong(MAX_DESCRIPTION_LENGTH)
                 : null;
     }
 
@@ -193,31 +193,31 @@ final class ConsumerConfigValidator {
         boolean hasSeq = config.optStartSeq() > 0;
         boolean hasTime = config.optStartTime() != null;
         return switch (config.deliverPolicy()) {
-            case ALL -> unexpectedStart("all", hasSeq, hasTime);
-            case LAST -> unexpectedStart("last", hasSeq, hasTime);
-            case NEW -> unexpectedStart("new", hasSeq, hasTime);
+            case ALL -> unexpectedStartOptionError("all", hasSeq, hasTime);
+            case LAST -> unexpectedStartOptionError("last", hasSeq, hasTime);
+            case NEW -> unexpectedStartOptionError("new", hasSeq, hasTime);
             case LAST_PER_SUBJECT -> {
-                ApiError error = unexpectedStart("last per subject", hasSeq, hasTime);
+                ApiError error = unexpectedStartOptionError("last per subject", hasSeq, hasTime);
                 yield error == null && config.filters().isEmpty()
-                        ? notSet("last per subject", "filter subject")
+                        ? missingOptionError("last per subject", "filter subject")
                         : error;
             }
             case BY_START_SEQUENCE ->
                 hasSeq
-                        ? unexpectedStart("by start sequence", false, hasTime)
-                        : notSet("by start sequence", "start sequence");
+                        ? unexpectedStartOptionError("by start sequence", false, hasTime)
+                        : missingOptionError("by start sequence", "start sequence");
             case BY_START_TIME ->
                 hasTime
-                        ? unexpectedStart("by start time", hasSeq, false, "start sequence")
-                        : notSet("by start time", "start time");
+                        ? unexpectedStartOptionError("by start time", hasSeq, false, "start sequence")
+                        : missingOptionError("by start time", "start time");
         };
     }
 
-    private static @Nullable ApiError unexpectedStart(String policy, boolean hasSeq, boolean hasTime) {
-        return unexpectedStart(policy, hasSeq, hasTime, "sequence");
+    private static @Nullable ApiError unexpectedStartOptionError(String policy, boolean hasSeq, boolean hasTime) {
+        return unexpectedStartOptionError(policy, hasSeq, hasTime, "sequence");
     }
 
-    private static @Nullable ApiError unexpectedStart(
+    private static @Nullable ApiError unexpectedStartOptionError(
             String policy, boolean hasSeq, boolean hasTime, String sequenceLabel) {
         if (!hasSeq && !hasTime) {
             return null;
@@ -226,7 +226,7 @@ final class ConsumerConfigValidator {
                 + (hasSeq ? sequenceLabel : "time") + " is also set");
     }
 
-    private static ApiError notSet(String policy, String option) {
+    private static ApiError missingOptionError(String policy, String option) {
         return ApiErrors.consumerInvalidPolicy(
                 "consumer delivery policy is deliver " + policy + ", but optional " + option + " is not set");
     }
@@ -246,7 +246,9 @@ final class ConsumerConfigValidator {
         for (Map.Entry<String, String> entry : config.metadata().entrySet()) {
             metadataSize += entry.getKey().length() + entry.getValue().length();
         }
-        return metadataSize > MAX_METADATA ? ApiErrors.consumerMetadataTooLong(MAX_METADATA / 1_024 + "KB") : null;
+        return metadataSize > MAX_METADATA_SIZE
+                ? ApiErrors.consumerMetadataTooLong(MAX_METADATA_SIZE / 1_024 + "KB")
+                : null;
     }
 
     private static @Nullable ApiError priorityError(ConsumerConfig config) {
@@ -301,7 +303,7 @@ final class ConsumerConfigValidator {
      * consumer. An existing consumer without filters overlaps every filter, but a {@code config} without filters is
      * never reported as overlapping (NATS {@code partitionUnique}).
      */
-    static boolean overlapsSibling(ConsumerConfig config, String name, Iterable<ConsumerAssignment> others) {
+    static boolean overlapsOtherConsumer(ConsumerConfig config, String name, Iterable<ConsumerAssignment> others) {
         List<String> filters = config.filters();
         for (ConsumerAssignment other : others) {
             boolean canConflict =

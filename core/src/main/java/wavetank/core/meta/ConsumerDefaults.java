@@ -61,15 +61,15 @@ final class ConsumerDefaults {
         if (builder.priorityPolicy().equals("pinned_client") && builder.priorityTimeoutNanos() == 0) {
             builder.priorityTimeoutNanos(PINNED_TTL);
         }
-        return withRequiredLevel(builder.build());
+        return withRequiredApiLevel(builder.build());
     }
 
     /** Records the required API level in the metadata (NATS {@code setStaticConsumerMetadata}). */
-    static ConsumerConfig withRequiredLevel(ConsumerConfig config) {
+    static ConsumerConfig withRequiredApiLevel(ConsumerConfig config) {
         SortedMap<String, String> metadata = new TreeMap<>(config.metadata());
         metadata.remove("_nats.ver");
         metadata.remove("_nats.level");
-        metadata.put(StreamConfigValidator.REQUIRED_LEVEL_KEY, Integer.toString(requiredLevel(config)));
+        metadata.put(StreamConfigValidator.REQUIRED_API_LEVEL_KEY, Integer.toString(requiredApiLevel(config)));
         return config.toBuilder().metadata(metadata).build();
     }
 
@@ -92,7 +92,7 @@ final class ConsumerDefaults {
     }
 
     /** Returns the lowest API level that supports the configuration. */
-    private static int requiredLevel(ConsumerConfig config) {
+    private static int requiredApiLevel(ConsumerConfig config) {
         if (config.ackPolicy() == AckPolicy.FLOW_CONTROL) {
             return 4;
         }

@@ -25,11 +25,11 @@ import wavetank.core.raft.log.StateSnapshot;
 /** Computes the meta log entries that create, update or delete a consumer (NATS {@code jsClusteredConsumerRequest}). */
 public final class ConsumerPlanner {
     private final ClusterView clusterView;
-    private final GroupFactory groups;
+    private final GroupFactory groupFactory;
 
     public ConsumerPlanner(ClusterView clusterView) {
         this.clusterView = clusterView;
-        this.groups = new GroupFactory(clusterView);
+        this.groupFactory = new GroupFactory(clusterView);
     }
 
     /**
@@ -85,11 +85,12 @@ public final class ConsumerPlanner {
         }
         boolean isWorkQueue =
                 stream.config().retention() == Retention.WORK_QUEUE && !config.direct() && !config.sourcing();
-        Collection<ConsumerAssignment> siblings = clusterView
+        Collection<ConsumerAssignment> streamConsumers = clusterView
                 .inflight()
                 .consumers(client.account(), request.stream())
                 .values();
-        boolean hasFilterOverlap = isWorkQueue && ConsumerConfigValidator.overlapsSibling(config, name, siblings);
+        boolean hasFilterOverlap =
+                isWorkQueue && ConsumerConfigValidator.overlapsOtherConsumer(config, name, streamConsumers);
         if (existing != null) {
             ApiError rejection = updateError(existing, config, request.action(), hasFilterOverlap);
             return rejection == null
@@ -106,16 +107,16 @@ public final class ConsumerPlanner {
             return ApiResult.failed(ApiErrors.CONSUMER_DOES_NOT_EXIST);
         }
         int max = maxConsumers(stream.config(), limits);
-        if (max > 0 && siblings.size() >= max) {
+        if (max > 0 && streamConsumers.size() >= max) {
             return ApiResult.failed(ApiErrors.MAXIMUM_CONSUMERS_LIMIT);
         }
         Storage storage = config.memStorage() ? Storage.MEMORY : stream.config().storage();
-        ApiResult<GroupAssignment> group = groups.forConsumer(
+        ApiResult<GroupAssignment> group = groupFactory.forConsumer(
                 stream.group(), clusterView.isStandalone() ? 1 : replicas(config, stream.config()), storage);
         if (group instanceof ApiResult.Failed<GroupAssignment> failed) {
             return ApiResult.failed(failed.error());
         }
-        ApiError workQueueError = isWorkQueue ? ConsumerConfigValidator.workQueueError(config, siblings) : null;
+        ApiError workQueueError = isWorkQueue ? ConsumerConfigValidator.workQueueError(config, streamConsumers) : null;
         if (workQueueError != null) {
             return ApiResult.failed(workQueueError);
         }
@@ -159,7 +160,7 @@ public final class ConsumerPlanner {
      */
     private ConsumerConfig withExistingPause(ConsumerConfig old, ConsumerConfig next) {
         ConsumerConfigBuilder builder = next.toBuilder().pauseUntil(old.pauseUntil());
-        return clusterView.isStandalone() ? ConsumerDefaults.withRequiredLevel(builder.build()) : builder.build();
+        return clusterView.isStandalone() ? ConsumerDefaults.withRequiredApiLevel(builder.build()) : builder.build();
     }
 
     /** Returns the lower of the stream's and the account's consumer limits; 0 or less means no limit. */
@@ -188,7 +189,7 @@ public final class ConsumerPlanner {
     /** Returns the group enlarged to {@code replicas} peers by appending randomly chosen peers of the stream. */
     private GroupAssignment scaledUp(GroupAssignment group, List<Integer> streamPeers, int replicas, int leader) {
         List<Integer> candidates = new ArrayList<>(streamPeers);
-        groups.shuffle(candidates.subList(0, replicas));
+        groupFactory.shuffle(candidates.subList(0, replicas));
         Set<Integer> peers = new LinkedHashSet<>(group.peers());
         for (int peer : candidates) {
             if (peers.size() < replicas) {
@@ -199,13 +200,13 @@ public final class ConsumerPlanner {
                 group.withPeers(List.copyOf(peers)).withPreferred(leader).withScaleUp(true);
         return group.isReplicated()
                 ? scaled
-                : scaled.withName(groups.newName("C", peers.size(), group.storage()))
+                : scaled.withName(groupFactory.newName("C", peers.size(), group.storage()))
                         .withPreferred(group.peers().get(0));
     }
 
     private GroupAssignment scaledDown(GroupAssignment group, int replicas, int leader) {
-        GroupAssignment scaled = groups.shrink(group, leader, replicas);
-        return scaled.isReplicated() ? scaled : scaled.withName(groups.newName("C", 1, group.storage()));
+        GroupAssignment scaled = groupFactory.shrink(group, leader, replicas);
+        return scaled.isReplicated() ? scaled : scaled.withName(groupFactory.newName("C", 1, group.storage()));
     }
 
     /**
@@ -216,7 +217,7 @@ public final class ConsumerPlanner {
             StreamAssignment stream, String name, ConsumerConfig config, Instant created, StateSnapshot state) {
         Storage storage = config.memStorage() ? Storage.MEMORY : stream.config().storage();
         int replicas = clusterView.isStandalone() ? 1 : replicas(config, stream.config());
-        ApiResult<GroupAssignment> group = groups.forConsumer(stream.group(), replicas, storage);
+        ApiResult<GroupAssignment> group = groupFactory.forConsumer(stream.group(), replicas, storage);
         return group instanceof ApiResult.Ok<GroupAssignment> ok
                 ? singleEntry(new MetaEntry.AssignConsumer(new ConsumerAssignment(
                         stream.client(), created, name, stream.name(), config, ok.value(), Inbox.NONE, false, state)))
@@ -246,6 +247,6 @@ public final class ConsumerPlanner {
      */
     public static ConsumerConfig withPauseUntil(ConsumerConfig config, Instant until) {
         ConsumerConfigBuilder builder = config.toBuilder().pauseUntil(ApiTime.isZero(until) ? null : until);
-        return ConsumerDefaults.withRequiredLevel(builder.build());
+        return ConsumerDefaults.withRequiredApiLevel(builder.build());
     }
 }

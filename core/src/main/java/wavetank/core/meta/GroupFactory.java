@@ -42,7 +42,7 @@ final class GroupFactory {
                 List<Integer> peers = includePreferredLeader(config, cluster, placed.peers());
                 String name = newName("S", peers.size(), config.storage());
                 GroupAssignment group = new GroupAssignment(name, peers, config.storage(), cluster);
-                return new ApiResult.Ok<>(withPreferred(group));
+                return new ApiResult.Ok<>(withPreferredLeader(group));
             }
             error.add(((PlacementResult.Rejected) result).error());
         }
@@ -89,10 +89,10 @@ final class GroupFactory {
             String cluster,
             int replicas,
             List<Integer> existing,
-            int replaceFirst,
-            List<Integer> ignore) {
+            int replacedPeerCount,
+            List<Integer> excludedPeers) {
         return PeerSelector.select(
-                request(config, cluster, replicas, existing, replaceFirst, ignore),
+                request(config, cluster, replicas, existing, replacedPeerCount, excludedPeers),
                 clusterView.servers(config.storage()));
     }
 
@@ -101,8 +101,8 @@ final class GroupFactory {
             String cluster,
             int replicas,
             List<Integer> existing,
-            int replaceFirst,
-            List<Integer> ignore) {
+            int replacedPeerCount,
+            List<Integer> excludedPeers) {
         Placement placement = config.placement();
         return new PlacementRequest(
                 replicas,
@@ -111,8 +111,8 @@ final class GroupFactory {
                 config.maxBytes(),
                 placement == null ? List.of() : placement.tags(),
                 existing,
-                replaceFirst,
-                ignore,
+                replacedPeerCount,
+                excludedPeers,
                 clusterView.uniqueTag(),
                 clusterView.maxHaAssets());
     }
@@ -121,7 +121,7 @@ final class GroupFactory {
      * Sets the preferred leader: the one that {@link ClusterView#preferredLeader} names if it is a member, else a
      * random online peer, or a random peer if none is online (NATS {@code setPreferred}).
      */
-    GroupAssignment withPreferred(GroupAssignment group) {
+    GroupAssignment withPreferredLeader(GroupAssignment group) {
         if (group.peers().size() == 1) {
             return group.withPreferred(group.peers().get(0));
         }
@@ -159,7 +159,7 @@ final class GroupFactory {
         }
         GroupAssignment group =
                 new GroupAssignment(newName("C", chosen.size(), storage), chosen, storage, streamGroup.cluster());
-        return new ApiResult.Ok<>(withPreferred(group));
+        return new ApiResult.Ok<>(withPreferredLeader(group));
     }
 
     /** Returns whether any of the peers has reported more Raft nodes than the leader's {@code max_ha_assets} allows. */

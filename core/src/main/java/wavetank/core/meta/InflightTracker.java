@@ -79,7 +79,7 @@ public final class InflightTracker {
         for (StreamAssignment stream : applied.streams(account)) {
             all.put(stream.name(), stream);
         }
-        overlay(all, streams, account + "\n");
+        applyInflightChanges(all, streams, account + "\n");
         return all;
     }
 
@@ -97,7 +97,7 @@ public final class InflightTracker {
     }
 
     /** Returns whether the subjects overlap those of another applied or in-flight stream of the account. */
-    boolean overlaps(String account, StreamConfig config) {
+    boolean subjectsOverlapOtherStream(String account, StreamConfig config) {
         String prefix = account + "\n";
         for (Map.Entry<String, PendingOps<StreamAssignment>> entry :
                 streams.tailMap(prefix).entrySet()) {
@@ -111,7 +111,7 @@ public final class InflightTracker {
                 return true;
             }
         }
-        return applied.anyOverlap(
+        return applied.anyOverlappingStreamMatches(
                 account,
                 config.subjects(),
                 other -> !other.name().equals(config.name()) && !streams.containsKey(prefix + other.name()));
@@ -123,11 +123,11 @@ public final class InflightTracker {
         for (ConsumerAssignment consumer : applied.consumers(account, stream)) {
             all.put(consumer.name(), consumer);
         }
-        overlay(all, consumers, account + "\n" + stream + "\n");
+        applyInflightChanges(all, consumers, account + "\n" + stream + "\n");
         return all;
     }
 
-    private static <A> void overlay(
+    private static <A> void applyInflightChanges(
             SortedMap<String, A> all, SortedMap<String, PendingOps<A>> inflight, String prefix) {
         for (Map.Entry<String, PendingOps<A>> entry : inflight.tailMap(prefix).entrySet()) {
             if (!entry.getKey().startsWith(prefix)) {

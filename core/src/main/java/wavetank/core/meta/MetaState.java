@@ -108,8 +108,8 @@ public final class MetaState {
 
     private final SortedMap<String, AccountStreams> accounts = new TreeMap<>();
 
-    private final int[] streamsOn = new int[MAX_PEERS];
-    private final int[] replicatedOn = new int[MAX_PEERS];
+    private final int[] streamCountByPeer = new int[MAX_PEERS];
+    private final int[] replicatedStreamCountByPeer = new int[MAX_PEERS];
 
     private int streamCount;
     private int consumerCount;
@@ -134,13 +134,13 @@ public final class MetaState {
     }
 
     /** Returns the number of streams assigned to a peer, over all accounts. */
-    public int streamsOn(int peer) {
-        return streamsOn[peer];
+    public int streamCountOn(int peer) {
+        return streamCountByPeer[peer];
     }
 
     /** Returns the number of replicated streams assigned to a peer. */
-    public int replicatedStreamsOn(int peer) {
-        return replicatedOn[peer];
+    public int replicatedStreamCountOn(int peer) {
+        return replicatedStreamCountByPeer[peer];
     }
 
     private void setCountedPeers(StreamEntry entry, long peers, boolean replicated) {
@@ -155,8 +155,8 @@ public final class MetaState {
     private void adjustPeerCounts(StreamEntry entry, int delta) {
         for (long remaining = entry.peers; remaining != 0; remaining &= remaining - 1) {
             int peer = Long.numberOfTrailingZeros(remaining);
-            streamsOn[peer] += delta;
-            replicatedOn[peer] += entry.replicated ? delta : 0;
+            streamCountByPeer[peer] += delta;
+            replicatedStreamCountByPeer[peer] += entry.replicated ? delta : 0;
         }
     }
 
@@ -246,7 +246,7 @@ public final class MetaState {
     }
 
     /** Returns whether {@code test} holds for any stream of the account whose subjects overlap one of the patterns. */
-    boolean anyOverlap(String account, List<String> patterns, Predicate<StreamAssignment> test) {
+    boolean anyOverlappingStreamMatches(String account, List<String> patterns, Predicate<StreamAssignment> test) {
         AccountStreams streams = accounts.get(account);
         if (streams == null) {
             return false;

@@ -11,7 +11,7 @@ import wavetank.core.raft.RaftView;
  */
 public final class PeerRemover {
     /** The entries to propose, and whether a replacement peer was found. */
-    public record Remap(List<MetaEntry> entries, boolean replaced) {}
+    public record RemovalPlan(List<MetaEntry> entries, boolean replaced) {}
 
     private final ClusterView clusterView;
     private final ReassignmentPolicy policy;
@@ -22,9 +22,9 @@ public final class PeerRemover {
     }
 
     /** Plans the removal of a peer. The result always contains a stream assignment, even if it is unchanged. */
-    public Remap remove(StreamAssignment stream, int peer) {
+    public RemovalPlan remove(StreamAssignment stream, int peer) {
         ReassignmentPolicy.PeerRemoval removal = policy.removePeer(clusterView, stream, peer);
-        return new Remap(entries(stream, removal.group(), peer), removal.replaced());
+        return new RemovalPlan(entries(stream, removal.group(), peer), removal.replaced());
     }
 
     private List<MetaEntry> entries(StreamAssignment stream, GroupAssignment group, int peer) {

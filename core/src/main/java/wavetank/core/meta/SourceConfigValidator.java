@@ -31,7 +31,7 @@ final class SourceConfigValidator {
         StreamConfig find(String name);
     }
 
-    private static final ApiError CYCLE = ApiErrors.streamInvalidConfig("detected cycle");
+    private static final ApiError CYCLE_ERROR = ApiErrors.streamInvalidConfig("detected cycle");
 
     /** The error names and codes, which differ between mirrors and sources. */
     private record ErrorCodes(
@@ -67,8 +67,8 @@ final class SourceConfigValidator {
         StreamSource mirror = config.mirror();
         ApiError error = mirror == null ? null : mirrorError(config, mirror, pedantic, streams);
         error = error == null ? sourcesError(config, streams) : error;
-        error = error == null ? externalsError(config, streams) : error;
-        return error == null && hasCycle(config, streams) ? CYCLE : error;
+        error = error == null ? externalPrefixesError(config, streams) : error;
+        return error == null && hasCycle(config, streams) ? CYCLE_ERROR : error;
     }
 
     static @Nullable ApiError transformError(StreamConfig config) {
@@ -194,7 +194,8 @@ final class SourceConfigValidator {
      */
     private static StreamSource identityOf(StreamSource source) {
         List<SubjectTransform> transforms = source.subjectTransforms().stream()
-                .map(transform -> new SubjectTransform(orWildcard(transform.src()), orWildcard(transform.dest())))
+                .map(transform ->
+                        new SubjectTransform(wildcardIfEmpty(transform.src()), wildcardIfEmpty(transform.dest())))
                 .toList();
         ExternalStream external = source.external() == null ? null : new ExternalStream(apiPrefix(source), "");
         StreamSource.SourceConsumer consumer = source.consumer();
@@ -202,13 +203,13 @@ final class SourceConfigValidator {
                 source.name(),
                 0,
                 ApiTime.ZERO,
-                orWildcard(source.filterSubject()),
+                wildcardIfEmpty(source.filterSubject()),
                 transforms,
                 external,
                 consumer == null ? null : new StreamSource.SourceConsumer(consumer.name(), ""));
     }
 
-    private static String orWildcard(String subject) {
+    private static String wildcardIfEmpty(String subject) {
         return subject.isEmpty() ? ">" : subject;
     }
 
@@ -267,12 +268,12 @@ final class SourceConfigValidator {
     }
 
     /** Validates all external deliver prefixes, then all external API prefixes. */
-    private static @Nullable ApiError externalsError(StreamConfig config, StreamLookup streams) {
+    private static @Nullable ApiError externalPrefixesError(StreamConfig config, StreamLookup streams) {
         List<StreamSource> upstreams = upstreams(config);
         for (StreamSource upstream : upstreams) {
             ExternalStream external = upstream.external();
             if (external != null && !external.deliver().isEmpty()) {
-                ApiError error = deliverError(external.deliver(), upstreams, streams);
+                ApiError error = deliverPrefixError(external.deliver(), upstreams, streams);
                 if (error != null) {
                     return error;
                 }
@@ -291,7 +292,8 @@ final class SourceConfigValidator {
         return null;
     }
 
-    private static @Nullable ApiError deliverError(String prefix, List<StreamSource> upstreams, StreamLookup streams) {
+    private static @Nullable ApiError deliverPrefixError(
+            String prefix, List<StreamSource> upstreams, StreamLookup streams) {
         if (!Subjects.isLiteral(prefix)) {
             return ApiErrors.streamInvalidExternalDeliverySubject(prefix);
         }
@@ -365,11 +367,12 @@ final class SourceConfigValidator {
             visited.add(stream.name());
             StreamSource mirror = stream.mirror();
             for (StreamSource upstream : upstreams(stream)) {
-                boolean revisits = upstream.external() == null && visited.contains(upstream.name());
-                if (revisits && (upstream.equals(mirror) || canLoopBack(stream, upstream))) {
+                boolean isAlreadyVisited = upstream.external() == null && visited.contains(upstream.name());
+                if (isAlreadyVisited && (upstream.equals(mirror) || canFormCycle(stream, upstream))) {
                     return true;
                 }
-                StreamConfig other = revisits || upstream.external() != null ? null : streams.find(upstream.name());
+                StreamConfig other =
+                        isAlreadyVisited || upstream.external() != null ? null : streams.find(upstream.name());
                 if (other != null) {
                     toVisit.add(other);
                 }
@@ -378,7 +381,7 @@ final class SourceConfigValidator {
         return false;
     }
 
-    private static boolean canLoopBack(StreamConfig stream, StreamSource source) {
+    private static boolean canFormCycle(StreamConfig stream, StreamSource source) {
         return source.filterSubject().isEmpty() || Subjects.overlap(stream.subjects(), List.of(source.filterSubject()));
     }
 }

@@ -27,11 +27,11 @@ final class StreamConfigValidator {
     static final String ASYNC = "async";
 
     /** Metadata key for the API level that a stream or consumer configuration requires. */
-    static final String REQUIRED_LEVEL_KEY = "_nats.req.level";
+    static final String REQUIRED_API_LEVEL_KEY = "_nats.req.level";
 
-    static final int MAX_NAME = 255;
-    private static final int MAX_DESCRIPTION = 4_096;
-    private static final int MAX_METADATA = 131_072;
+    static final int MAX_NAME_LENGTH = 255;
+    private static final int MAX_DESCRIPTION_LENGTH = 4_096;
+    private static final int MAX_METADATA_SIZE = 131_072;
     private static final long MIN_AGE_NANOS = 100 * Micros.MILLISECOND * Micros.NANOS_PER_MICRO;
     static final long DEFAULT_DUPLICATE_WINDOW_NANOS = 2 * Micros.MINUTE * Micros.NANOS_PER_MICRO;
 
@@ -74,19 +74,20 @@ final class StreamConfigValidator {
             return ApiErrors.streamInvalidConfig(
                     "stream name is required and can not contain '.', '*', '>', '\\', '/'");
         }
-        if (name.length() > MAX_NAME) {
-            return ApiErrors.streamInvalidConfig("stream name is too long, maximum allowed is " + MAX_NAME);
+        if (name.length() > MAX_NAME_LENGTH) {
+            return ApiErrors.streamInvalidConfig("stream name is too long, maximum allowed is " + MAX_NAME_LENGTH);
         }
-        if (config.description().length() > MAX_DESCRIPTION) {
+        if (config.description().length() > MAX_DESCRIPTION_LENGTH) {
             return ApiErrors.streamInvalidConfig(
-                    "stream description is too long, maximum allowed is " + MAX_DESCRIPTION);
+                    "stream description is too long, maximum allowed is " + MAX_DESCRIPTION_LENGTH);
         }
         int metadataSize = 0;
         for (var entry : config.metadata().entrySet()) {
             metadataSize += entry.getKey().length() + entry.getValue().length();
         }
-        return metadataSize > MAX_METADATA
-                ? ApiErrors.streamInvalidConfig("stream metadata exceeds maximum size of " + MAX_METADATA + " bytes")
+        return metadataSize > MAX_METADATA_SIZE
+                ? ApiErrors.streamInvalidConfig(
+                        "stream metadata exceeds maximum size of " + MAX_METADATA_SIZE + " bytes")
                 : null;
     }
 
@@ -139,10 +140,10 @@ final class StreamConfigValidator {
         error = error == null ? discardError(config) : error;
         error = error == null ? deleteMarkerError(config, pedantic) : error;
         error = error == null && config.allowMsgSchedules() ? scheduleError(config, pedantic) : error;
-        return error == null && config.persistMode().equals(ASYNC) ? asyncError(config) : error;
+        return error == null && config.persistMode().equals(ASYNC) ? asyncPersistModeError(config) : error;
     }
 
-    private static @Nullable ApiError asyncError(StreamConfig config) {
+    private static @Nullable ApiError asyncPersistModeError(StreamConfig config) {
         if (config.storage() != Storage.FILE) {
             return ApiErrors.streamInvalidConfig("async persist mode is only supported on file storage");
         }

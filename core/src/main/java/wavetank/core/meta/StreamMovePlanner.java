@@ -22,12 +22,12 @@ import wavetank.core.raft.RaftView;
 public final class StreamMovePlanner {
     private final ClusterView clusterView;
     private final StreamPlanner planner;
-    private final GroupFactory groups;
+    private final GroupFactory groupFactory;
 
     public StreamMovePlanner(ClusterView clusterView, StreamPlanner planner) {
         this.clusterView = clusterView;
         this.planner = planner;
-        this.groups = new GroupFactory(clusterView);
+        this.groupFactory = new GroupFactory(clusterView);
     }
 
     /**
@@ -77,7 +77,7 @@ public final class StreamMovePlanner {
         PlacementError error = new PlacementError();
         String currentCluster = current.group().cluster();
         if (requestedCluster.isEmpty() || requestedCluster.equals(currentCluster)) {
-            PlacementResult local = groups.select(config, currentCluster, replicas + 1, peers, 1, List.of());
+            PlacementResult local = groupFactory.select(config, currentCluster, replicas + 1, peers, 1, List.of());
             if (local instanceof PlacementResult.Placed placed) {
                 return new ApiResult.Ok<>(placed.peers());
             }
@@ -87,7 +87,7 @@ public final class StreamMovePlanner {
             if (!requestedCluster.isEmpty() && !requestedCluster.equals(cluster)) {
                 continue;
             }
-            PlacementResult remote = groups.select(config, cluster, replicas, List.of(), 0, List.of());
+            PlacementResult remote = groupFactory.select(config, cluster, replicas, List.of(), 0, List.of());
             if (remote instanceof PlacementResult.Placed placed) {
                 List<Integer> combinedPeers = new ArrayList<>(peers);
                 combinedPeers.addAll(placed.peers());

@@ -27,19 +27,19 @@ public final class StreamPlanner {
 
     private final ClusterView clusterView;
     private final ReassignmentPolicy policy;
-    private final GroupFactory groups;
+    private final GroupFactory groupFactory;
 
     public StreamPlanner(ClusterView clusterView, ReassignmentPolicy policy) {
         this.clusterView = clusterView;
         this.policy = policy;
-        this.groups = new GroupFactory(clusterView);
+        this.groupFactory = new GroupFactory(clusterView);
     }
 
     /** Plans the creation of a stream. If an identical stream exists, its assignment is proposed again. */
     public ApiResult<List<MetaEntry>> create(
             ClientInfo client, ApiRequest.StreamCreate request, AccountLimits limits, Inbox reply) {
         ApiResult<StreamConfig> validated =
-                validateAndComplete(request.config(), request.pedantic(), client.account(), limits);
+                validateAndApplyDefaults(request.config(), request.pedantic(), client.account(), limits);
         if (validated instanceof ApiResult.Failed<StreamConfig> failed) {
             return ApiResult.failed(failed.error());
         }
@@ -53,7 +53,7 @@ public final class StreamPlanner {
                     ? singleEntry(new MetaEntry.AssignStream(existing.withRequest(client, reply)))
                     : ApiResult.failed(ApiErrors.STREAM_NAME_EXISTS);
         }
-        if (clusterView.inflight().overlaps(client.account(), config)) {
+        if (clusterView.inflight().subjectsOverlapOtherStream(client.account(), config)) {
             return ApiResult.failed(ApiErrors.STREAM_SUBJECT_OVERLAP);
         }
         return place(client, config, limits, reply, false);
@@ -65,7 +65,7 @@ public final class StreamPlanner {
      */
     public ApiResult<List<MetaEntry>> restore(
             ClientInfo client, StreamConfig requested, AccountLimits limits, Inbox reply) {
-        ApiResult<StreamConfig> validated = validateAndComplete(requested, false, client.account(), limits);
+        ApiResult<StreamConfig> validated = validateAndApplyDefaults(requested, false, client.account(), limits);
         if (validated instanceof ApiResult.Failed<StreamConfig> failed) {
             return ApiResult.failed(failed.error());
         }
@@ -77,7 +77,8 @@ public final class StreamPlanner {
                 () -> clusterView.inflight().stream(client.account(), config.name()) == null
                         ? null
                         : ApiErrors.STREAM_NAME_EXISTS_RESTORE_FAILED,
-                () -> clusterView.isStandalone() && clusterView.inflight().overlaps(client.account(), config)
+                () -> clusterView.isStandalone()
+                                && clusterView.inflight().subjectsOverlapOtherStream(client.account(), config)
                         ? ApiErrors.STREAM_SUBJECT_OVERLAP
                         : null);
         return error == null ? place(client, config, limits, reply, true) : ApiResult.failed(error);
@@ -93,7 +94,7 @@ public final class StreamPlanner {
             return ApiResult.failed(capacityError);
         }
         ApiResult<GroupAssignment> group =
-                groups.forStream(clusterView.isStandalone() ? withoutPlacement(config) : config, client);
+                groupFactory.forStream(clusterView.isStandalone() ? withoutPlacement(config) : config, client);
         if (group instanceof ApiResult.Failed<GroupAssignment> failed) {
             return ApiResult.failed(failed.error());
         }
@@ -114,12 +115,12 @@ public final class StreamPlanner {
     }
 
     /** Validates a requested configuration and adds the defaults and the server's metadata. */
-    private ApiResult<StreamConfig> validateAndComplete(
+    private ApiResult<StreamConfig> validateAndApplyDefaults(
             StreamConfig requested, boolean pedantic, String account, AccountLimits limits) {
         ApiResult<StreamConfig> validated =
                 StreamConfigValidator.validate(requested, pedantic, name -> findConfig(account, name), limits);
         return validated instanceof ApiResult.Ok<StreamConfig> ok
-                ? new ApiResult.Ok<>(withRequiredLevel(withMirrorSettings(ok.value(), account)))
+                ? new ApiResult.Ok<>(withRequiredApiLevel(withMirrorSettings(ok.value(), account)))
                 : validated;
     }
 
@@ -145,17 +146,17 @@ public final class StreamPlanner {
     }
 
     /** Records the required API level in the metadata. */
-    private static StreamConfig withRequiredLevel(StreamConfig config) {
+    private static StreamConfig withRequiredApiLevel(StreamConfig config) {
         StreamConfigBuilder builder = config.toBuilder();
         SortedMap<String, String> metadata = new TreeMap<>(config.metadata());
-        metadata.put(StreamConfigValidator.REQUIRED_LEVEL_KEY, Integer.toString(requiredLevel(config)));
+        metadata.put(StreamConfigValidator.REQUIRED_API_LEVEL_KEY, Integer.toString(requiredApiLevel(config)));
         metadata.remove("_nats.ver");
         metadata.remove("_nats.level");
         builder.metadata(metadata);
         return builder.build();
     }
 
-    private static int requiredLevel(StreamConfig config) {
+    private static int requiredApiLevel(StreamConfig config) {
         if (config.allowBatched()) {
             return 4;
         }
@@ -187,7 +188,7 @@ public final class StreamPlanner {
      */
     public ApiResult<StreamConfig> validateUpdate(
             String account, ApiRequest.StreamUpdate request, AccountLimits limits) {
-        return validateAndComplete(request.config(), request.pedantic(), account, limits);
+        return validateAndApplyDefaults(request.config(), request.pedantic(), account, limits);
     }
 
     /**
@@ -210,10 +211,10 @@ public final class StreamPlanner {
                         () -> clusterView.inflight().streams(client.account()).values()),
                 () -> AccountLimitValidator.growthError(
                         current.config(), config, clusterView.reservableBytes(config.storage())),
-                () -> clusterView.inflight().overlaps(client.account(), config)
+                () -> clusterView.inflight().subjectsOverlapOtherStream(client.account(), config)
                         ? ApiErrors.STREAM_SUBJECT_OVERLAP
                         : null,
-                () -> consumersError(current.config().consumerLimits(), config, client.account()));
+                () -> consumerLimitsError(current.config().consumerLimits(), config, client.account()));
         if (error != null) {
             return ApiResult.failed(error);
         }
@@ -243,7 +244,7 @@ public final class StreamPlanner {
     }
 
     /** Returns an error if existing consumers violate the stream's new consumer limits, otherwise null. */
-    private @Nullable ApiError consumersError(ConsumerLimits oldLimits, StreamConfig config, String account) {
+    private @Nullable ApiError consumerLimitsError(ConsumerLimits oldLimits, StreamConfig config, String account) {
         if (config.consumerLimits().equals(oldLimits)) {
             return null;
         }
@@ -265,15 +266,15 @@ public final class StreamPlanner {
 
     private ApiResult<List<MetaEntry>> scaleUp(StreamAssignment next) {
         GroupAssignment group = next.group();
-        PlacementResult result =
-                groups.select(next.config(), group.cluster(), next.config().numReplicas(), group.peers(), 0, List.of());
+        PlacementResult result = groupFactory.select(
+                next.config(), group.cluster(), next.config().numReplicas(), group.peers(), 0, List.of());
         if (result instanceof PlacementResult.Rejected failed) {
             return ApiResult.failed(ApiErrors.noPeers(failed.error().description()));
         }
         List<Integer> peers = ((PlacementResult.Placed) result).peers();
         GroupAssignment scaled = group.withPeers(peers).withScaleUp(true).withPreferred(RaftView.NO_PEER);
         if (!group.isReplicated()) {
-            scaled = scaled.withName(groups.newName("S", peers.size(), group.storage()))
+            scaled = scaled.withName(groupFactory.newName("S", peers.size(), group.storage()))
                     .withPreferred(group.peers().get(0));
         }
         return planUpdateWithConsumers(next.withGroup(scaled), group);
@@ -282,9 +283,9 @@ public final class StreamPlanner {
     private ApiResult<List<MetaEntry>> scaleDown(StreamAssignment next, int leader) {
         GroupAssignment group = next.group();
         int replicas = next.config().numReplicas();
-        GroupAssignment scaled = groups.shrink(group, leader, replicas);
+        GroupAssignment scaled = groupFactory.shrink(group, leader, replicas);
         if (replicas == 1) {
-            scaled = scaled.withName(groups.newName("S", 1, group.storage()))
+            scaled = scaled.withName(groupFactory.newName("S", 1, group.storage()))
                     .withPreferred(scaled.peers().get(0));
         }
         return planUpdateWithConsumers(next.withGroup(scaled), group);
@@ -292,7 +293,7 @@ public final class StreamPlanner {
 
     /** Plans a move to a new placement by appending the target peers. The stream leader later drops the old peers. */
     private ApiResult<List<MetaEntry>> move(StreamAssignment next, ClientInfo client) {
-        ApiResult<GroupAssignment> target = groups.forStream(next.config(), client);
+        ApiResult<GroupAssignment> target = groupFactory.forStream(next.config(), client);
         if (target instanceof ApiResult.Failed<GroupAssignment> failed) {
             return ApiResult.failed(failed.error());
         }
@@ -340,7 +341,7 @@ public final class StreamPlanner {
             ConsumerAssignment consumer, StreamConfig stream, List<Integer> targetPeers, boolean isMoving) {
         GroupAssignment group = consumer.group();
         List<Integer> target = new ArrayList<>(targetPeers);
-        groups.shuffle(target);
+        groupFactory.shuffle(target);
         List<Integer> peers = new ArrayList<>();
         for (int peer : group.peers()) {
             if (target.remove((Integer) peer)) {
@@ -393,7 +394,7 @@ public final class StreamPlanner {
             return null;
         }
         List<Integer> candidates = new ArrayList<>(streamPeers);
-        groups.shuffle(candidates);
+        groupFactory.shuffle(candidates);
         List<Integer> peers = candidates.subList(0, Math.min(current.peers().size(), candidates.size()));
         return renameIfNeeded(current.withPeers(peers).withPreferred(RaftView.NO_PEER), current);
     }
@@ -402,7 +403,7 @@ public final class StreamPlanner {
     private GroupAssignment renameIfNeeded(GroupAssignment group, GroupAssignment before) {
         boolean eitherIsUnreplicated = !group.isReplicated() || !before.isReplicated();
         return eitherIsUnreplicated && group.isReplicated() != before.isReplicated()
-                ? group.withName(groups.newName("C", group.peers().size(), group.storage()))
+                ? group.withName(groupFactory.newName("C", group.peers().size(), group.storage()))
                 : group;
     }
 

@@ -14,7 +14,7 @@ public final class PeerSelector {
 
     private final PlacementRequest request;
     private final PlacementError error = new PlacementError();
-    private final Set<String> takenTags = new HashSet<>();
+    private final Set<String> usedUniqueTags = new HashSet<>();
 
     private PeerSelector(PlacementRequest request) {
         this.request = request;
@@ -29,14 +29,14 @@ public final class PeerSelector {
         List<Integer> existing = request.existing();
         boolean isStandalone = servers.size() == 1 && servers.get(0).cluster().isEmpty();
         if (request.cluster().isEmpty() && !isStandalone) {
-            error.misc = true;
+            error.miscellaneousIssue = true;
             return new PlacementResult.Rejected(error);
         }
         if (!existing.isEmpty() && existing.size() >= request.replicas()) {
             return new PlacementResult.Placed(existing.subList(0, request.replicas()));
         }
         String uniqueTag = effectiveUniqueTag();
-        rememberTakenTags(servers, uniqueTag);
+        recordUniqueTagsOfExistingPeers(servers, uniqueTag);
         List<ServerView> candidates = new ArrayList<>();
         for (ServerView server : servers) {
             if (isCandidate(server, uniqueTag)) {
@@ -56,7 +56,7 @@ public final class PeerSelector {
         return order == 0 ? Integer.compare(a.streams(), b.streams()) : order;
     }
 
-    private static int compareByHaStreams(ServerView a, ServerView b) {
+    private static int compareByReplicatedStreamCount(ServerView a, ServerView b) {
         int order = Boolean.compare(a.offline(), b.offline());
         return order == 0 ? Integer.compare(a.haStreams(), b.haStreams()) : order;
     }
@@ -74,16 +74,16 @@ public final class PeerSelector {
         return request.uniqueTag();
     }
 
-    private void rememberTakenTags(List<ServerView> servers, String uniqueTag) {
+    private void recordUniqueTagsOfExistingPeers(List<ServerView> servers, String uniqueTag) {
         if (uniqueTag.isEmpty()) {
             return;
         }
-        for (int i = request.replaceFirst(); i < request.existing().size(); i++) {
+        for (int i = request.replacedPeerCount(); i < request.existing().size(); i++) {
             for (ServerView server : servers) {
                 if (server.peer() == request.existing().get(i)) {
                     String tag = firstTagWithPrefix(server, uniqueTag);
                     if (!tag.isEmpty()) {
-                        takenTags.add(tag);
+                        usedUniqueTags.add(tag);
                     }
                 }
             }
@@ -99,18 +99,19 @@ public final class PeerSelector {
             error.reject(server, "has not reported its usage");
             return false;
         }
-        if (request.ignore().contains(server.peer()) || request.existing().contains(server.peer())) {
+        if (request.excludedPeers().contains(server.peer())
+                || request.existing().contains(server.peer())) {
             return false;
         }
-        return acceptsAssets(server)
+        return isJetStreamPlacementAllowed(server)
                 && matchesTags(server)
                 && hasCapacity(server)
                 && tryClaimUniqueTag(server, uniqueTag);
     }
 
-    private boolean acceptsAssets(ServerView server) {
+    private boolean isJetStreamPlacementAllowed(ServerView server) {
         if (server.hasTag(NO_JETSTREAM_TAG)) {
-            error.hasNoJetStreamTag = true;
+            error.excludedByJetStreamTag = true;
             error.reject(server, "has the tag " + NO_JETSTREAM_TAG);
             return false;
         }
@@ -136,12 +137,12 @@ public final class PeerSelector {
 
     private boolean hasCapacity(ServerView server) {
         if (request.maxBytes() > 0 && request.maxBytes() > server.available()) {
-            error.noStorage = true;
+            error.insufficientStorage = true;
             error.reject(server, "has only " + server.available() + " bytes free");
             return false;
         }
         if (request.maxHaAssets() > 0 && server.haAssets() > request.maxHaAssets()) {
-            error.misc = true;
+            error.miscellaneousIssue = true;
             error.reject(server, "runs " + server.haAssets() + " Raft nodes, more than max_ha_assets");
             return false;
         }
@@ -153,7 +154,7 @@ public final class PeerSelector {
             return true;
         }
         String tag = firstTagWithPrefix(server, uniqueTag);
-        if (tag.isEmpty() || !takenTags.add(tag)) {
+        if (tag.isEmpty() || !usedUniqueTags.add(tag)) {
             error.tagNotUnique = true;
             error.reject(
                     server,
@@ -174,7 +175,7 @@ public final class PeerSelector {
             return true;
         }
         if (servers.isEmpty()) {
-            error.noJsCluster = true;
+            error.noJetStreamInCluster = true;
         } else if (candidates.size() >= neededPeers) {
             error.offline = true;
         }
@@ -184,7 +185,7 @@ public final class PeerSelector {
     private PlacementResult pickBestCandidates(List<ServerView> candidates) {
         candidates.sort(PeerSelector::compareByFreeSpace);
         if (request.configReplicas() > 1) {
-            candidates.sort(PeerSelector::compareByHaStreams);
+            candidates.sort(PeerSelector::compareByReplicatedStreamCount);
         }
         List<Integer> peers = new ArrayList<>(request.existing());
         for (ServerView server : candidates.subList(0, request.replicas() - peers.size())) {

@@ -8,11 +8,11 @@ import java.util.TreeSet;
 /** The reasons why placement failed, accumulated over servers and clusters. Mutable while a selection runs. */
 public final class PlacementError {
     boolean offline;
-    boolean hasNoJetStreamTag;
-    boolean noStorage;
+    boolean excludedByJetStreamTag;
+    boolean insufficientStorage;
     boolean tagNotUnique;
-    boolean misc;
-    boolean noJsCluster;
+    boolean miscellaneousIssue;
+    boolean noJetStreamInCluster;
     final SortedSet<String> unmatchedTags = new TreeSet<>();
     final SortedSet<String> excludedTags = new TreeSet<>();
 
@@ -33,11 +33,11 @@ public final class PlacementError {
     /** Merges in the reasons from another cluster. */
     public void add(PlacementError other) {
         offline |= other.offline;
-        hasNoJetStreamTag |= other.hasNoJetStreamTag;
-        noStorage |= other.noStorage;
+        excludedByJetStreamTag |= other.excludedByJetStreamTag;
+        insufficientStorage |= other.insufficientStorage;
         tagNotUnique |= other.tagNotUnique;
-        misc |= other.misc;
-        noJsCluster |= other.noJsCluster;
+        miscellaneousIssue |= other.miscellaneousIssue;
+        noJetStreamInCluster |= other.noJetStreamInCluster;
         unmatchedTags.addAll(other.unmatchedTags);
         excludedTags.addAll(other.excludedTags);
         rejections.addAll(other.rejections);
@@ -50,11 +50,11 @@ public final class PlacementError {
     public String description() {
         StringBuilder text = new StringBuilder("no suitable peers for placement");
         append(text, offline, ", peer offline");
-        append(text, hasNoJetStreamTag, ", exclude tag set");
-        append(text, noStorage, ", insufficient storage");
+        append(text, excludedByJetStreamTag, ", exclude tag set");
+        append(text, insufficientStorage, ", insufficient storage");
         append(text, tagNotUnique, ", server tag not unique");
-        append(text, misc, ", miscellaneous issue");
-        append(text, noJsCluster, ", jetstream not enabled in cluster");
+        append(text, miscellaneousIssue, ", miscellaneous issue");
+        append(text, noJetStreamInCluster, ", jetstream not enabled in cluster");
         append(text, !unmatchedTags.isEmpty(), ", tags not matched ['" + String.join("', '", unmatchedTags) + "']");
         append(text, !excludedTags.isEmpty(), ", tags excluded ['" + String.join("', '", excludedTags) + "']");
         return text.toString();

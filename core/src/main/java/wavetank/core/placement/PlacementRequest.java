@@ -11,9 +11,9 @@ import java.util.List;
  * @param maxBytes the stream's size limit in bytes, or -1 for none
  * @param tags required server tags; a tag that starts with {@code !} must be absent
  * @param existing peers to keep, in order
- * @param replaceFirst number of peers at the start of {@code existing} that are being replaced, and that the unique
+ * @param replacedPeerCount number of peers at the start of {@code existing} that are being replaced, and that the unique
  *     tag check therefore ignores
- * @param ignore peers that must not be selected
+ * @param excludedPeers peers that must not be selected
  * @param uniqueTag tag prefix for which every peer must have a different value, or empty
  * @param maxHaAssets maximum number of Raft nodes per server, or 0 for no limit
  */
@@ -24,7 +24,7 @@ public record PlacementRequest(
         long maxBytes,
         List<String> tags,
         List<Integer> existing,
-        int replaceFirst,
-        List<Integer> ignore,
+        int replacedPeerCount,
+        List<Integer> excludedPeers,
         String uniqueTag,
         int maxHaAssets) {}

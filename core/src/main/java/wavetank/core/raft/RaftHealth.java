@@ -40,7 +40,8 @@ final class RaftHealth {
      * {@code Current()}).
      */
     static boolean isCurrent(RaftView node, long now) {
-        return isReady(node, now) && (node.role() == Role.LEADER || node.commit() == node.applied());
+        return isCurrentIgnoringAppliedIndex(node, now)
+                && (node.role() == Role.LEADER || node.commit() == node.applied());
     }
 
     /**
@@ -49,7 +50,9 @@ final class RaftHealth {
      */
     static boolean isHealthy(RaftView node, long now) {
         return isCurrent(node, now)
-                || (isReady(node, now) && node.applied() > 0 && now - node.appliedAt() <= PROGRESS_WINDOW);
+                || (isCurrentIgnoringAppliedIndex(node, now)
+                        && node.applied() > 0
+                        && now - node.appliedAt() <= PROGRESS_WINDOW);
     }
 
     /** Returns whether the node and the peers recently in contact with it form a quorum (NATS {@code Quorum()}). */
@@ -66,7 +69,7 @@ final class RaftHealth {
     }
 
     /** Checks all conditions of {@code isCurrent} except that every committed entry is applied. */
-    private static boolean isReady(RaftView node, long now) {
+    private static boolean isCurrentIgnoringAppliedIndex(RaftView node, long now) {
         if (node.role() == Role.CLOSED || node.commit() == 0) {
             return false;
         }

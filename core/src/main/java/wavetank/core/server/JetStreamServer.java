@@ -83,7 +83,7 @@ public final class JetStreamServer {
     private final MonitorService monitor;
     private final ConnectionEvents connections;
 
-    private final InfoGatherer gatherer;
+    private final InfoGatherer infoGatherer;
     private final ApiDispatcher dispatcher;
     private final ServerInspector inspector;
 
@@ -147,9 +147,9 @@ public final class JetStreamServer {
         this.monitor = new MonitorService(status, reporter);
         this.connections = new ConnectionEvents(services, status, reporter);
         ApiContext api = new ApiContext(services, replicas, meta, clusterView, assetInfoFactory);
-        this.gatherer = new InfoGatherer(api);
+        this.infoGatherer = new InfoGatherer(api);
         this.dispatcher = new ApiDispatcher(
-                api, policy, membership, streamManager.directGets(), gatherer, reporter, monitor, connections);
+                api, policy, membership, streamManager.directGets(), infoGatherer, reporter, monitor, connections);
         this.inspector = new ServerInspector(api, nodes, meta, clusterView, replicas, streamManager);
     }
 
@@ -182,16 +182,16 @@ public final class JetStreamServer {
         nodes.updateSelf(spec, reporter.config(false), null, env.now());
         controller.start();
         statsz.start();
-        env.scheduler().schedule(NodeRegistry.SWEEP_PERIOD, this::sweep);
+        env.scheduler().schedule(NodeRegistry.OFFLINE_CHECK_INTERVAL, this::checkForUnresponsiveServers);
     }
 
-    private void sweep() {
-        nodes.markOrphansOffline(spec.index(), env.now());
-        env.scheduler().schedule(NodeRegistry.SWEEP_PERIOD, this::sweep);
+    private void checkForUnresponsiveServers() {
+        nodes.markUnresponsiveServersOffline(spec.index(), env.now());
+        env.scheduler().schedule(NodeRegistry.OFFLINE_CHECK_INTERVAL, this::checkForUnresponsiveServers);
     }
 
     /** Handles a new connection to another server, which belongs to {@code cluster}. */
-    public void routeUp(int peer, String cluster) {
+    public void onPeerConnected(int peer, String cluster) {
         nodes.setConnected(peer, true);
         if (cluster.equals(spec.cluster())) {
             nodes.onRouteUp(peer, cluster, env.now());
@@ -201,7 +201,7 @@ public final class JetStreamServer {
     }
 
     /** Handles a lost connection to another server. That server's entry in the {@link NodeRegistry} is kept. */
-    public void routeDown(int peer) {
+    public void onPeerDisconnected(int peer) {
         nodes.setConnected(peer, false);
         streamManager.sources().onPeerDisconnected(peer);
     }
@@ -213,7 +213,7 @@ public final class JetStreamServer {
     public void shutDown() {
         streamManager.shutdown().terminatePullRequests();
         transferLeaderships();
-        publishLeavingAdvisory(false);
+        publishShutdownAdvisory(false);
         runtime.broadcast(new SystemMessage.Shutdown(spec.id()));
         stopJetStream();
     }
@@ -225,12 +225,12 @@ public final class JetStreamServer {
      *     {@link #stopJetStream}
      */
     public boolean enterLameDuckMode() {
-        publishLeavingAdvisory(true);
+        publishShutdownAdvisory(true);
         runtime.broadcast(new SystemMessage.LameDuck(spec.id()));
         return transferLeaderships();
     }
 
-    private void publishLeavingAdvisory(boolean lameDuck) {
+    private void publishShutdownAdvisory(boolean lameDuck) {
         if (runtime.hasInterest(AccountConfig.SYSTEM_ACCOUNT, Advisory.ServerShutdown.subject(spec.id(), lameDuck))) {
             advisories.publish(
                     AccountConfig.SYSTEM_ACCOUNT, new Advisory.ServerShutdown(reporter.nextServerInfo(), lameDuck));
@@ -266,9 +266,9 @@ public final class JetStreamServer {
         } else if (message instanceof SystemMessage.AssignmentFailed failed) {
             failures.onReport(failed);
         } else if (message instanceof SystemMessage.InfoQuery query) {
-            gatherer.respond(query, response -> runtime.send(from, response));
+            infoGatherer.respond(query, response -> runtime.send(from, response));
         } else if (message instanceof SystemMessage.InfoResponse response) {
-            gatherer.onResponse(response);
+            infoGatherer.onResponse(response);
         } else if (message instanceof SystemMessage.Catchup catchup) {
             onCatchup(from, catchup);
         } else if (message instanceof SystemMessage.Source source) {

@@ -56,7 +56,7 @@ public final class DirectConsumerManager {
                 new ConsumerState(),
                 listener);
         consumers.put(config.name(), new DirectConsumer(targetServer, consumer));
-        consumer.leadUnreplicated();
+        consumer.becomeUnreplicatedLeader();
         long startAfterSeq = consumer.info(null, config).delivered().streamSeq();
         channel.send(
                 targetServer, new SourceMessage.ConsumerCreated(config.deliverSubject(), config.name(), startAfterSeq));

@@ -90,7 +90,7 @@ public final class SourceReplicator {
     private long lastOriginSeq;
 
     private String deliverSubject = "";
-    private String consumer = "";
+    private String consumerName = "";
     private int consumerServer = NO_SERVER;
     private long consumerSeq;
     private long lag;
@@ -122,7 +122,7 @@ public final class SourceReplicator {
         this.isMirror = source.equals(stream.config().mirror());
         this.mappings =
                 source.subjectTransforms().stream().map(SubjectMapping::new).toList();
-        this.durableName = consumerNamePrefix() + NameHash.of(stream.account() + " " + identity());
+        this.durableName = consumerNamePrefix() + NameHash.of(stream.account() + " " + replicatorKey());
     }
 
     // ---- lifecycle
@@ -134,7 +134,7 @@ public final class SourceReplicator {
                         START_JITTER_MILLIS,
                         RandomStream.TICKER,
                         env.server(),
-                        identity().hashCode(),
+                        replicatorKey().hashCode(),
                         env.now());
         env.scheduler().schedule(START_DELAY + jitter * MILLISECOND, this::requestConsumer);
         env.scheduler().schedule(HEALTH_CHECK_INTERVAL, this::checkHealth);
@@ -172,7 +172,8 @@ public final class SourceReplicator {
             return;
         }
         releaseConsumer();
-        long bits = env.random().bits(RandomStream.IDS, env.server(), identity().hashCode(), env.now());
+        long bits = env.random()
+                .bits(RandomStream.IDS, env.server(), replicatorKey().hashCode(), env.now());
         String id = NameHash.fromRandomBits(bits, ID_LENGTH);
         String requestedSubject = (isMirror ? "$JS.M." : "$JS.S.") + id;
         deliverSubject = requestedSubject;
@@ -201,7 +202,7 @@ public final class SourceReplicator {
 
     private void releaseConsumer() {
         if (consumerServer != NO_SERVER) {
-            channel.send(consumerServer, new SourceMessage.ReleaseConsumer(consumer));
+            channel.send(consumerServer, new SourceMessage.ReleaseConsumer(consumerName));
         }
         consumerServer = NO_SERVER;
         deliverSubject = "";
@@ -288,7 +289,7 @@ public final class SourceReplicator {
     }
 
     private boolean isDurable() {
-        return consumer.equals(durableName);
+        return consumerName.equals(durableName);
     }
 
     private void checkHealth() {
@@ -310,7 +311,7 @@ public final class SourceReplicator {
 
     public void onConsumerCreated(int server, SourceMessage.ConsumerCreated created) {
         consumerServer = server;
-        consumer = created.consumer();
+        consumerName = created.consumer();
         consumerSeq = 0;
         lastActivityAt = env.now();
         failedAttempts = 0;
@@ -320,7 +321,8 @@ public final class SourceReplicator {
         if (isDurable()) {
             channel.send(
                     consumerServer,
-                    new SourceMessage.Subscribe(consumer, deliverSubject, lastOriginSeq > 0 ? lastOriginSeq + 1 : 0));
+                    new SourceMessage.Subscribe(
+                            consumerName, deliverSubject, lastOriginSeq > 0 ? lastOriginSeq + 1 : 0));
         } else {
             lastOriginSeq = Math.max(lastOriginSeq, created.startAfterSeq());
         }
@@ -352,7 +354,7 @@ public final class SourceReplicator {
             channel.send(
                     consumerServer,
                     new SourceMessage.FlowControlResponse(
-                            consumer, flowControlReply, ackPending ? lastOriginSeq : 0, consumerSeq));
+                            consumerName, flowControlReply, ackPending ? lastOriginSeq : 0, consumerSeq));
             flowControlReply = "";
             ackPending = false;
         }
@@ -429,7 +431,7 @@ public final class SourceReplicator {
     }
 
     /** Returns a key that is unique among the account's replicators. */
-    private String identity() {
+    private String replicatorKey() {
         return stream.name() + " " + source.name() + " " + filterLabel();
     }
 

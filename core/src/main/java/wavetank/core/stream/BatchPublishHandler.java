@@ -25,8 +25,8 @@ final class BatchPublishHandler {
     private final Callbacks callbacks;
 
     // Created on first use, because most streams receive no batches.
-    private @Nullable AtomicBatchHandler atomic;
-    private @Nullable FastBatchHandler fast;
+    private @Nullable AtomicBatchHandler atomicHandler;
+    private @Nullable FastBatchHandler fastHandler;
 
     BatchPublishHandler(ServerContext env, PublishValidator validator, CounterHandler counters, Callbacks callbacks) {
         this.env = env;
@@ -39,16 +39,16 @@ final class BatchPublishHandler {
         return FastBatchReply.isFastBatch(publish.reply()) || AtomicBatchHandler.isBatchMessage(publish);
     }
 
-    private AtomicBatchHandler atomic() {
+    private AtomicBatchHandler atomicHandler() {
         AtomicBatchHandler handler =
-                atomic == null ? new AtomicBatchHandler(env, validator, counters, callbacks) : atomic;
-        atomic = handler;
+                atomicHandler == null ? new AtomicBatchHandler(env, validator, counters, callbacks) : atomicHandler;
+        atomicHandler = handler;
         return handler;
     }
 
-    private FastBatchHandler fast() {
-        FastBatchHandler handler = fast == null ? new FastBatchHandler(env, validator) : fast;
-        fast = handler;
+    private FastBatchHandler fastHandler() {
+        FastBatchHandler handler = fastHandler == null ? new FastBatchHandler(env, validator) : fastHandler;
+        fastHandler = handler;
         return handler;
     }
 
@@ -61,31 +61,31 @@ final class BatchPublishHandler {
      */
     void onPublish(StreamConfig config, PublishRequest publish, Inbox reply, long nextSeq, long lseq) {
         if (!FastBatchReply.isFastBatch(publish.reply())) {
-            atomic().stage(config, publish, reply, nextSeq, lseq);
-        } else if (fast().accept(config, publish, reply, nextSeq - 1)) {
+            atomicHandler().stage(config, publish, reply, nextSeq, lseq);
+        } else if (fastHandler().accept(config, publish, reply, nextSeq - 1)) {
             callbacks.proposeMessage(publish, reply);
         }
     }
 
     /** Advances a fast batch after one of its messages was stored, and sends any acknowledgment that is due. */
     void onFastBatchMessageStored(StreamConfig config, Inbox reply, long seq, boolean isLeader) {
-        fast().onStored(config, reply, seq, isLeader);
+        fastHandler().onStored(config, reply, seq, isLeader);
     }
 
     /** Applies a configuration update. */
     void update(StreamConfig config) {
         if (!config.allowBatched()) {
-            fast = null;
+            fastHandler = null;
         }
     }
 
     /** Handles a leader change: staged atomic batches are discarded and fast batches are resumed. */
     void onLeadershipChange(boolean isLeader) {
-        if (atomic != null) {
-            atomic.discardAll();
+        if (atomicHandler != null) {
+            atomicHandler.discardAll();
         }
-        if (isLeader && fast != null) {
-            fast.resume();
+        if (isLeader && fastHandler != null) {
+            fastHandler.resume();
         }
     }
 }

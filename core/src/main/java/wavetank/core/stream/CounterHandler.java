@@ -20,8 +20,8 @@ import wavetank.core.stream.store.StreamStore;
  * stores it with the subject's new total. Clients cannot set a total, so any number of them can increment concurrently.
  */
 final class CounterHandler {
-    private static final String INCREMENT = "Nats-Incr";
-    private static final String SOURCES = "Nats-Counter-Sources";
+    private static final String INCREMENT_HEADER = "Nats-Incr";
+    private static final String SOURCES_HEADER = "Nats-Counter-Sources";
 
     private static final Pattern NUMBER = Pattern.compile("[-+]?[0-9]+");
     private static final Pattern VALUE = Pattern.compile("\\{\"val\":\"(-?[0-9]+)\"}");
@@ -55,7 +55,7 @@ final class CounterHandler {
 
     /** Validates the counter headers of a client's message. Returns the error, or null if they are valid. */
     static @Nullable ApiError validateHeaders(StreamConfig config, PublishRequest publish) {
-        String increment = publish.headers().get(INCREMENT);
+        String increment = publish.headers().get(INCREMENT_HEADER);
         if (increment.isEmpty()) {
             return null;
         }
@@ -79,7 +79,7 @@ final class CounterHandler {
         if (!config.allowMsgCounter()) {
             return null;
         }
-        if (publish.headers().get(INCREMENT).isEmpty()) {
+        if (publish.headers().get(INCREMENT_HEADER).isEmpty()) {
             return ApiErrors.COUNTER_INCREMENT_MISSING;
         }
         boolean isValid = currentTotal(publish.subject()) != null
@@ -101,17 +101,17 @@ final class CounterHandler {
         CounterSources sources = oldTotal.sources();
         BigInteger increment;
         if (originTotal == null) {
-            increment = new BigInteger(headers.get(INCREMENT));
+            increment = new BigInteger(headers.get(INCREMENT_HEADER));
         } else {
             String[] sourceHeaderFields =
                     headers.get(PublishRequest.STREAM_SOURCE_HEADER).split(" ");
             String subject = sourceHeaderFields[sourceHeaderFields.length - 1];
             increment = originTotal.subtract(sources.sum(sourceHeaderFields[0], subject));
             sources = sources.with(sourceHeaderFields[0], subject, originTotal);
-            headers = headers.withReplaced(INCREMENT, increment.toString());
+            headers = headers.withReplaced(INCREMENT_HEADER, increment.toString());
         }
         if (!sources.sums().isEmpty()) {
-            headers = headers.withReplaced(SOURCES, sources.toString());
+            headers = headers.withReplaced(SOURCES_HEADER, sources.toString());
         }
         Total newTotal = new Total(oldTotal.value().add(increment), sources, oldTotal.inflight() + 1);
         inflight.put(publish.subject(), newTotal);
@@ -156,7 +156,7 @@ final class CounterHandler {
             return inflightTotal == null ? Total.ZERO : inflightTotal;
         }
         BigInteger value = parseValue(lastMessage.payload());
-        CounterSources sources = CounterSources.parse(lastMessage.headers().get(SOURCES));
+        CounterSources sources = CounterSources.parse(lastMessage.headers().get(SOURCES_HEADER));
         return value == null || sources == null ? null : new Total(value, sources, 0);
     }
 }

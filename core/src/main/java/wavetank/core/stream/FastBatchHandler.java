@@ -143,7 +143,7 @@ final class FastBatchHandler {
 
     /** Returns the initial acknowledgment interval, which is 1 if other batches are open. */
     private static int initialAckInterval(FastBatchReply batchReply, int batchCount) {
-        return batchCount > 1 ? 1 : Math.min(MAX_UNACKED_MESSAGES, batchReply.flow());
+        return batchCount > 1 ? 1 : Math.min(MAX_UNACKED_MESSAGES, batchReply.maxAckInterval());
     }
 
     /** Drops a batch that has been idle for too long. A committing batch is kept until its messages are stored. */
@@ -162,9 +162,9 @@ final class FastBatchHandler {
         boolean responded = false;
         if (batchReply.seq() > batch.lastReceived) {
             env.outbox().reply(reply, new ApiResponse.FlowGap(batch.lastReceived + 1, batchReply.seq() + 1));
-            if (batch.firstReply.gapOk()) {
+            if (batch.firstReply.allowsGaps()) {
                 batch.lastReceived = batchReply.seq();
-                advanceIfIdle(batch);
+                advanceIfNonePending(batch);
                 responded = sendFlowAckIfDue(batch, reply);
             } else {
                 responded = finish(config, batch, reply);
@@ -181,7 +181,7 @@ final class FastBatchHandler {
         if (batchReply.seq() > expectedSeq) {
             env.outbox().reply(reply, new ApiResponse.FlowGap(expectedSeq, batchReply.seq()));
         }
-        if (batchReply.seq() == expectedSeq || batchReply.seq() > expectedSeq && batch.firstReply.gapOk()) {
+        if (batchReply.seq() == expectedSeq || batchReply.seq() > expectedSeq && batch.firstReply.allowsGaps()) {
             batch.lastReceived = batchReply.seq();
             return true;
         }
@@ -191,14 +191,14 @@ final class FastBatchHandler {
 
     private static void discardLast(Batch batch) {
         batch.lastReceived--;
-        advanceIfIdle(batch);
+        advanceIfNonePending(batch);
     }
 
     /**
      * Advances the batch sequence of the last stored message to that of the last received one if no message is in
      * flight.
      */
-    private static void advanceIfIdle(Batch batch) {
+    private static void advanceIfNonePending(Batch batch) {
         if (batch.pending == 0) {
             batch.lastStored = batch.lastReceived;
         }
@@ -211,12 +211,11 @@ final class FastBatchHandler {
             return false;
         }
         batches.remove(batch.firstReply.id());
-        env.outbox().reply(reply, acknowledgment(config, batch, batch.lastStreamSeq, false, batch.lastReceived));
+        env.outbox().reply(reply, finalPubAck(config, batch, batch.lastStreamSeq, false, batch.lastReceived));
         return true;
     }
 
-    private static ApiResponse acknowledgment(
-            StreamConfig config, Batch batch, long seq, boolean duplicate, long count) {
+    private static ApiResponse finalPubAck(StreamConfig config, Batch batch, long seq, boolean duplicate, long count) {
         return new ApiResponse.PubAck(config.name(), "", seq, duplicate, batch.firstReply.id(), (int) count, "");
     }
 
@@ -237,10 +236,10 @@ final class FastBatchHandler {
                 return;
             }
         }
-        if (!batchReply.gapOk() && batch.lastReceived == 1) {
+        if (!batchReply.allowsGaps() && batch.lastReceived == 1) {
             batches.remove(batchReply.id());
             ApiResponse response = result instanceof ValidationResult.Duplicate duplicate
-                    ? acknowledgment(config, batch, duplicate.seq(), true, batchReply.seq())
+                    ? finalPubAck(config, batch, duplicate.seq(), true, batchReply.seq())
                     : result.toResponse(config.name());
             env.outbox().reply(reply, response);
             return;
@@ -248,7 +247,7 @@ final class FastBatchHandler {
         if (result instanceof ValidationResult.Rejected rejected) {
             env.outbox().reply(reply, new ApiResponse.FlowError(batchReply.seq(), rejected.error()));
         }
-        if (batchReply.gapOk() && !batchReply.isLast()) {
+        if (batchReply.allowsGaps() && !batchReply.isLast()) {
             return;
         }
         if (!isDuplicate) {
@@ -266,8 +265,8 @@ final class FastBatchHandler {
             return false;
         }
         batch.lastAcked += (batch.lastStored - batch.lastAcked) / batch.ackInterval * batch.ackInterval;
-        int maxInterval =
-                Math.min(batch.firstReply.flow(), Math.max(1, MAX_UNACKED_MESSAGES / Math.max(1, batches.size())));
+        int maxInterval = Math.min(
+                batch.firstReply.maxAckInterval(), Math.max(1, MAX_UNACKED_MESSAGES / Math.max(1, batches.size())));
         batch.ackInterval = batch.ackInterval < maxInterval
                 ? Math.min(maxInterval, 2 * batch.ackInterval)
                 : Math.max(maxInterval, batch.ackInterval / 2);

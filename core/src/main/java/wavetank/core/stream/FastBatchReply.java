@@ -7,11 +7,11 @@ import wavetank.core.api.common.DigitParser;
 /**
  * The parsed reply subject of a fast batch message: {@code <prefix>.<id>.<flow>.<gap mode>.<sequence>.<operation>.$FI}.
  *
- * @param flow the largest number of messages that the client allows between acknowledgments
- * @param gapOk whether the batch continues after a gap
+ * @param maxAckInterval the largest number of messages that the client allows between acknowledgments
+ * @param allowsGaps whether the batch continues after a gap
  * @param seq the message's sequence within the batch, starting at 1
  */
-record FastBatchReply(String id, int flow, boolean gapOk, long seq, BatchOp op) {
+record FastBatchReply(String id, int maxAckInterval, boolean allowsGaps, long seq, BatchOp op) {
     /** The operations, in the order of their wire codes. */
     enum BatchOp {
         START,
@@ -51,10 +51,10 @@ record FastBatchReply(String id, int flow, boolean gapOk, long seq, BatchOp op) 
         if (op < 0 || op >= BatchOp.values().length || seq < 1 || !gap.equals("ok") && !gap.equals("fail")) {
             return INVALID;
         }
-        long flow = DigitParser.parse(tokens.get(size - 5), DigitParser.MAX_LONG_DIGITS, -1);
+        long maxAckInterval = DigitParser.parse(tokens.get(size - 5), DigitParser.MAX_LONG_DIGITS, -1);
         FastBatchReply parsed = new FastBatchReply(
                 tokens.get(size - 6),
-                flow <= 0 ? DEFAULT_FLOW : (int) Math.min(flow, MAX_FLOW),
+                maxAckInterval <= 0 ? DEFAULT_FLOW : (int) Math.min(maxAckInterval, MAX_FLOW),
                 gap.equals("ok"),
                 seq,
                 BatchOp.values()[(int) op]);

@@ -11,10 +11,10 @@ import wavetank.core.api.common.Headers;
  * out of date.
  */
 final class InflightMessages {
-    private final Object2IntOpenHashMap<String> subjects = new Object2IntOpenHashMap<>(1);
+    private final Object2IntOpenHashMap<String> countBySubject = new Object2IntOpenHashMap<>(1);
 
     /** Subjects for which an in-flight message expects a particular last sequence. */
-    private final Set<String> expectedSubjects = new HashSet<>();
+    private final Set<String> subjectsWithExpectedSeq = new HashSet<>();
 
     private final Set<String> ids = new HashSet<>();
 
@@ -27,10 +27,10 @@ final class InflightMessages {
     void add(String subject, Headers headers, int size) {
         messages++;
         bytes += size;
-        subjects.addTo(subject, 1);
+        countBySubject.addTo(subject, 1);
         if (!headers.isEmpty()) {
             ids.add(headers.get(PublishValidator.MSG_ID));
-            expectedSubjects.add(PublishValidator.expectedSubject(subject, headers));
+            subjectsWithExpectedSeq.add(PublishValidator.subjectOfExpectedSeq(subject, headers));
         }
         if (MessageScheduler.hasSchedule(headers)) {
             scheduledSubjects.add(subject);
@@ -41,21 +41,21 @@ final class InflightMessages {
 
     /** Removes an applied message. Does nothing if no message on its subject is in flight. */
     void remove(String subject, Headers headers, int size) {
-        int count = subjects.getInt(subject);
+        int count = countBySubject.getInt(subject);
         if (count == 0) {
             return;
         }
         if (count == 1) {
-            subjects.removeInt(subject);
+            countBySubject.removeInt(subject);
             scheduledSubjects.remove(subject);
         } else {
-            subjects.put(subject, count - 1);
+            countBySubject.put(subject, count - 1);
         }
         messages--;
         bytes -= size;
         if (!headers.isEmpty()) {
             ids.remove(headers.get(PublishValidator.MSG_ID));
-            expectedSubjects.remove(PublishValidator.expectedSubject(subject, headers));
+            subjectsWithExpectedSeq.remove(PublishValidator.subjectOfExpectedSeq(subject, headers));
         }
     }
 
@@ -68,12 +68,12 @@ final class InflightMessages {
     }
 
     int countFor(String subject) {
-        return subjects.getInt(subject);
+        return countBySubject.getInt(subject);
     }
 
     /** Returns whether an in-flight message expects a particular last sequence on the subject. */
-    boolean hasExpectationOn(String subject) {
-        return expectedSubjects.contains(subject);
+    boolean hasExpectedSeqFor(String subject) {
+        return subjectsWithExpectedSeq.contains(subject);
     }
 
     boolean hasSchedule(String subject) {

@@ -29,17 +29,17 @@ import wavetank.core.stream.store.StreamStore;
  * publishes, and a header in each published message gives all replicas the next due time.
  */
 final class MessageScheduler {
-    static final String PATTERN = "Nats-Schedule";
-    private static final String TARGET = "Nats-Schedule-Target";
-    private static final String SOURCE = "Nats-Schedule-Source";
-    private static final String TIME_ZONE = "Nats-Schedule-Time-Zone";
-    private static final String TTL = "Nats-Schedule-TTL";
-    private static final String ROLL_UP = "Nats-Schedule-Rollup";
+    static final String SCHEDULE_HEADER = "Nats-Schedule";
+    private static final String TARGET_HEADER = "Nats-Schedule-Target";
+    private static final String SOURCE_HEADER = "Nats-Schedule-Source";
+    private static final String TIME_ZONE_HEADER = "Nats-Schedule-Time-Zone";
+    private static final String TTL_HEADER = "Nats-Schedule-TTL";
+    private static final String ROLLUP_HEADER = "Nats-Schedule-Rollup";
 
     /** Header, set on each published message, that holds the subject of the schedule that produced it. */
-    private static final String SCHEDULER = "Nats-Scheduler";
+    private static final String SCHEDULER_HEADER = "Nats-Scheduler";
 
-    private static final String NEXT = "Nats-Schedule-Next";
+    private static final String NEXT_HEADER = "Nats-Schedule-Next";
     private static final String PURGE = "purge";
 
     private static final long MIN_DELAY = Micros.SECOND / 4;
@@ -87,8 +87,9 @@ final class MessageScheduler {
 
     static @Nullable ApiError validate(StreamConfig config, PublishRequest publish, CronEvaluator cron) {
         Headers headers = publish.headers();
-        boolean hasInvalidZone = headers.has(TIME_ZONE) && !SchedulePattern.isTimeZone(headers.get(TIME_ZONE));
-        if (headers.get(PATTERN).isEmpty() && !hasInvalidZone) {
+        boolean hasInvalidZone =
+                headers.has(TIME_ZONE_HEADER) && !SchedulePattern.isTimeZone(headers.get(TIME_ZONE_HEADER));
+        if (headers.get(SCHEDULE_HEADER).isEmpty() && !hasInvalidZone) {
             return null;
         }
         if (!config.allowMsgSchedules()) {
@@ -100,21 +101,21 @@ final class MessageScheduler {
         if (nextFireTime(headers, Instant.EPOCH, cron).isEmpty()) {
             return ApiErrors.MESSAGE_SCHEDULES_PATTERN_INVALID;
         }
-        long ttl = MessageTtl.parse(headers, TTL);
+        long ttl = MessageTtl.parse(headers, TTL_HEADER);
         if (ttl == MessageTtl.INVALID) {
             return ApiErrors.MESSAGE_SCHEDULES_TTL_INVALID;
         }
-        if (!isAllowedRollup(headers.get(ROLL_UP))) {
+        if (!isAllowedRollup(headers.get(ROLLUP_HEADER))) {
             return ApiErrors.MESSAGE_SCHEDULES_ROLLUP_INVALID;
         }
         if (ttl != MessageTtl.UNSET && !config.allowMsgTtl()) {
             return ApiErrors.MESSAGE_TTL_DISABLED;
         }
-        String target = headers.get(TARGET);
+        String target = headers.get(TARGET_HEADER);
         if (!isOtherStreamSubject(config, target, publish.subject())) {
             return ApiErrors.MESSAGE_SCHEDULES_TARGET_INVALID;
         }
-        String source = headers.get(SOURCE);
+        String source = headers.get(SOURCE_HEADER);
         if (!source.isEmpty() && (source.equals(target) || !isOtherStreamSubject(config, source, publish.subject()))) {
             return ApiErrors.MESSAGE_SCHEDULES_SOURCE_INVALID;
         }
@@ -136,8 +137,8 @@ final class MessageScheduler {
             StreamStore store,
             InflightMessages inflight,
             InflightMessages batch) {
-        String next = publish.headers().get(NEXT);
-        String scheduleSubject = publish.headers().get(SCHEDULER);
+        String next = publish.headers().get(NEXT_HEADER);
+        String scheduleSubject = publish.headers().get(SCHEDULER_HEADER);
         if (next.isEmpty() && scheduleSubject.isEmpty()) {
             return null;
         }
@@ -161,11 +162,12 @@ final class MessageScheduler {
 
     /** Returns whether the headers define a schedule. */
     static boolean hasSchedule(Headers headers) {
-        return !headers.get(PATTERN).isEmpty();
+        return !headers.get(SCHEDULE_HEADER).isEmpty();
     }
 
     private static Optional<Instant> nextFireTime(Headers scheduleHeaders, Instant from, CronEvaluator cron) {
-        return SchedulePattern.next(scheduleHeaders.get(PATTERN), scheduleHeaders.get(TIME_ZONE), from, cron);
+        return SchedulePattern.next(
+                scheduleHeaders.get(SCHEDULE_HEADER), scheduleHeaders.get(TIME_ZONE_HEADER), from, cron);
     }
 
     /** Returns whether the subject is a literal subject of the stream other than the schedule's own. */
@@ -178,7 +180,7 @@ final class MessageScheduler {
     /** Adds a subject rollup to a schedule so that it replaces earlier messages on its subject. */
     static PublishRequest withImplicitRollup(PublishRequest publish) {
         Headers headers = publish.headers();
-        boolean needsRollupHeader = !headers.get(PATTERN).isEmpty()
+        boolean needsRollupHeader = !headers.get(SCHEDULE_HEADER).isEmpty()
                 && headers.get(PublishValidator.ROLLUP).isEmpty();
         return needsRollupHeader
                 ? publish.withContent(headers.with(PublishValidator.ROLLUP, "sub"), publish.payload())
@@ -195,9 +197,9 @@ final class MessageScheduler {
         if (!isEnabled()) {
             return "";
         }
-        String pattern = message.headers().get(PATTERN);
-        String next = message.headers().get(NEXT);
-        String scheduleSubject = message.headers().get(SCHEDULER);
+        String pattern = message.headers().get(SCHEDULE_HEADER);
+        String next = message.headers().get(NEXT_HEADER);
+        String scheduleSubject = message.headers().get(SCHEDULER_HEADER);
         boolean isFinished = next.equals(PURGE);
         boolean isChanged = unschedule(isFinished ? scheduleSubject : message.subject());
         if (!pattern.isEmpty()) {
@@ -272,13 +274,13 @@ final class MessageScheduler {
     }
 
     /**
-     * Builds the message to publish. Its content comes from the last message on the {@link #SOURCE} subject, if there
+     * Builds the message to publish. Its content comes from the last message on the {@link #SOURCE_HEADER} subject, if there
      * is one, and otherwise from the schedule.
      */
     private PublishRequest buildPublish(StoredMessage schedule) {
         Headers scheduleHeaders = schedule.headers();
-        String pattern = scheduleHeaders.get(PATTERN);
-        String source = scheduleHeaders.get(SOURCE);
+        String pattern = scheduleHeaders.get(SCHEDULE_HEADER);
+        String source = scheduleHeaders.get(SOURCE_HEADER);
         StoredMessage lastSourceMessage = source.isEmpty() ? null : store.get(store.lastSeqOf(source));
         StoredMessage content = lastSourceMessage == null ? schedule : lastSourceMessage;
         Headers headers = Headers.NONE;
@@ -288,14 +290,14 @@ final class MessageScheduler {
             }
         }
         Optional<Instant> next = SchedulePattern.isOneShot(pattern) ? Optional.empty() : nextOccurrence(schedule);
-        headers = headers.with(SCHEDULER, schedule.subject())
-                .with(NEXT, next.map(ApiTime::format).orElse(PURGE));
-        if (!scheduleHeaders.get(TTL).isEmpty()) {
-            headers = headers.with(MessageTtl.HEADER, scheduleHeaders.get(TTL));
+        headers = headers.with(SCHEDULER_HEADER, schedule.subject())
+                .with(NEXT_HEADER, next.map(ApiTime::format).orElse(PURGE));
+        if (!scheduleHeaders.get(TTL_HEADER).isEmpty()) {
+            headers = headers.with(MessageTtl.HEADER, scheduleHeaders.get(TTL_HEADER));
         }
-        if (!scheduleHeaders.get(ROLL_UP).isEmpty()) {
-            headers = headers.with(PublishValidator.ROLLUP, scheduleHeaders.get(ROLL_UP));
+        if (!scheduleHeaders.get(ROLLUP_HEADER).isEmpty()) {
+            headers = headers.with(PublishValidator.ROLLUP, scheduleHeaders.get(ROLLUP_HEADER));
         }
-        return new PublishRequest(scheduleHeaders.get(TARGET), headers, content.payload(), Inbox.NONE);
+        return new PublishRequest(scheduleHeaders.get(TARGET_HEADER), headers, content.payload(), Inbox.NONE);
     }
 }

@@ -249,8 +249,8 @@ final class PublishValidator {
                     .isEmpty();
             return hasSubjectWithoutSequence ? ApiErrors.STREAM_EXPECTED_LAST_SUBJECT_SEQUENCE_INVALID : null;
         }
-        String subject = expectedSubject(publish.subject(), publish.headers());
-        if (batch.countFor(subject) > 0 || inflight.countFor(subject) > 0 || inflight.hasExpectationOn(subject)) {
+        String subject = subjectOfExpectedSeq(publish.subject(), publish.headers());
+        if (batch.countFor(subject) > 0 || inflight.countFor(subject) > 0 || inflight.hasExpectedSeqFor(subject)) {
             return ApiErrors.STREAM_WRONG_LAST_SEQUENCE;
         }
         long lastSubjectSeq = new MessageSearch(store, env.clock()).lastSeq(List.of(subject));
@@ -260,7 +260,7 @@ final class PublishValidator {
     /**
      * Returns the subject whose last sequence the message expects, or an empty string if it has no such expectation.
      */
-    static String expectedSubject(String subject, Headers headers) {
+    static String subjectOfExpectedSeq(String subject, Headers headers) {
         String headerSubject = headers.get(EXPECTED_LAST_SUBJECT_SEQUENCE_SUBJECT);
         String effectiveSubject = headerSubject.isEmpty() ? subject : headerSubject;
         return headers.get(EXPECTED_LAST_SUBJECT_SEQUENCE).isEmpty() ? "" : effectiveSubject;

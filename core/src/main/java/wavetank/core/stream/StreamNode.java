@@ -50,8 +50,8 @@ public final class StreamNode implements StateMachine, StreamCatchupReceiver.Rep
     private final StreamCatchupReceiver catchupReceiver;
     private final StreamCatchupSender catchupSender;
     private final MessageExpirer expirer;
-    private final StreamSnapshotPolicy snapshots;
-    private final StreamReadBarrier reads = new StreamReadBarrier();
+    private final StreamSnapshotPolicy snapshotPolicy;
+    private final StreamReadBarrier readBarrier = new StreamReadBarrier();
     private final Republisher republisher;
     private final PublishTracer tracer;
     private StreamConfig config;
@@ -105,7 +105,7 @@ public final class StreamNode implements StateMachine, StreamCatchupReceiver.Rep
         this.republisher = new Republisher(env.outbox(), account, store);
         this.tracer = new PublishTracer(env, account, validator);
         this.expirer = new MessageExpirer(env, store, () -> listener.onRemoved(this), this::proposeDeleteMarker);
-        this.snapshots = new StreamSnapshotPolicy(env, this);
+        this.snapshotPolicy = new StreamSnapshotPolicy(env, this);
         duplicates.update(config);
         duplicates.rebuild(store, env.wallMicros());
         store.setRemovalListener(message -> listener.onRemoved(this, message));
@@ -118,7 +118,7 @@ public final class StreamNode implements StateMachine, StreamCatchupReceiver.Rep
     public void attach(RaftMember newMember) {
         member = newMember;
         leader = false;
-        snapshots.start(newMember);
+        snapshotPolicy.start(newMember);
     }
 
     /** Detaches any Raft node and becomes the leader of an unreplicated stream. */
@@ -410,7 +410,7 @@ public final class StreamNode implements StateMachine, StreamCatchupReceiver.Rep
      * leadership.
      */
     public void read(Runnable callback) {
-        reads.read(member, leader, term, callback);
+        readBarrier.read(member, leader, term, callback);
     }
 
     // ---- applying and acknowledging
@@ -430,7 +430,7 @@ public final class StreamNode implements StateMachine, StreamCatchupReceiver.Rep
         }
         RaftMember raft = member;
         if (!outOfSync && raft != null) {
-            snapshots.takeIfLarge(raft);
+            snapshotPolicy.takeIfLarge(raft);
         }
     }
 
@@ -453,7 +453,7 @@ public final class StreamNode implements StateMachine, StreamCatchupReceiver.Rep
         } else if (op instanceof StreamOp.Skip skip) {
             store.skipTo(skip.to());
         } else if (op instanceof StreamOp.ReadBarrier barrier) {
-            reads.onConfirmed(barrier);
+            readBarrier.onConfirmed(barrier);
         } else {
             throw new AssertionError(op);
         }
@@ -659,7 +659,7 @@ public final class StreamNode implements StateMachine, StreamCatchupReceiver.Rep
         clseq = 0;
         RaftMember raft = member;
         if (raft != null) {
-            snapshots.takeIfNeeded(raft);
+            snapshotPolicy.takeIfNeeded(raft);
         }
         listener.onLeaderChanged(this, true);
     }

@@ -37,7 +37,7 @@ final class StreamSnapshotPolicy {
         long phase = env.random()
                 .below(JITTER, RandomStream.TICKER, env.server(), raft.group().hashCode(), env.now());
         retries = new SnapshotRetryState(PERIOD + phase);
-        arm(raft);
+        scheduleTimer(raft);
     }
 
     /** Takes a snapshot if the log is large, unless the last attempt failed. Only the timer retries after a failure. */
@@ -45,29 +45,29 @@ final class StreamSnapshotPolicy {
         long entries = raft.view().applied() - raft.view().snapshotIndex();
         boolean isLarge = entries >= MAX_ENTRIES || raft.view().logBytes() > MAX_LOG_BYTES;
         if (isLarge && !retries.isTimerOnly()) {
-            take(raft);
+            takeSnapshot(raft);
         }
     }
 
     void takeIfNeeded(RaftMember raft) {
         if (raft.needsSnapshot() && !retries.isTimerOnly()) {
-            take(raft);
+            takeSnapshot(raft);
         }
     }
 
-    private void arm(RaftMember raft) {
+    private void scheduleTimer(RaftMember raft) {
         long generation = ++timerGeneration;
         env.scheduler().schedule(retries.period(), () -> onTick(raft, generation));
     }
 
     private void onTick(RaftMember raft, long generation) {
         if (stream.isApplyingFor(raft) && generation == timerGeneration) {
-            arm(raft);
-            take(raft);
+            scheduleTimer(raft);
+            takeSnapshot(raft);
         }
     }
 
-    private void take(RaftMember raft) {
+    private void takeSnapshot(RaftMember raft) {
         StreamSnapshot state = stream.store().snapshot(stream.clfs());
         if (state.equals(lastSnapshot) && !raft.needsSnapshot() || stream.isCatchingUp()) {
             return;
@@ -78,7 +78,7 @@ final class StreamSnapshotPolicy {
             lastSnapshot = state;
         }
         if (retries.onResult(result)) {
-            arm(raft);
+            scheduleTimer(raft);
         }
     }
 }

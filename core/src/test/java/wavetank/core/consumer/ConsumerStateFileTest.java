@@ -50,8 +50,8 @@ final class ConsumerStateFileTest {
     void decodesFileOfRealServer() {
         ConsumerSnapshot state = ConsumerStateFile.decode(HexFormat.of().parseHex(REAL_SERVER_FILE));
         assertThat(state).isNotNull();
-        assertThat(state.floorStream()).isEqualTo(40);
-        assertThat(state.deliveredConsumer()).isEqualTo(45);
+        assertThat(state.ackFloorStreamSeq()).isEqualTo(40);
+        assertThat(state.deliveredConsumerSeq()).isEqualTo(45);
         assertThat(state.pending()).containsOnlyKeys(41L, 42L, 43L, 44L, 45L);
         assertThat(state.pending().get(44L).consumerSeq()).isEqualTo(44);
     }
@@ -66,10 +66,10 @@ final class ConsumerStateFileTest {
     @Test
     void acceptsCorruptNumbersButRejectsCorruptHeader() {
         assertThat(readAfterCorruption(new FileCorruption.BitFlips(1, 0), randomValueForBit(3, 4))
-                        .floorStream())
+                        .ackFloorStreamSeq())
                 .isEqualTo(56);
         assertThat(readAfterCorruption(new FileCorruption.BitFlips(1, 0), randomValueForBit(5, 2))
-                        .deliveredStream())
+                        .deliveredStreamSeq())
                 .isEqualTo(41);
         assertThat(readAfterCorruption(new FileCorruption.BitFlips(1, 0), randomValueForBit(0, 3)))
                 .isNull();
@@ -93,6 +93,6 @@ final class ConsumerStateFileTest {
                 bits % 2 == 0 ? new FileCorruption.BitFlips(bits, 0) : new FileCorruption.Truncation(bits);
         ConsumerState recovered =
                 ConsumerStateFile.corrupt(state, corruption, random::nextDouble).read(state);
-        assertThat(recovered == null || recovered.floorStream() >= 0).isTrue();
+        assertThat(recovered == null || recovered.ackFloorStreamSeq() >= 0).isTrue();
     }
 }

@@ -73,7 +73,7 @@ final class ConsumerStateTest {
         deliver(AckPolicy.EXPLICIT, 1, 2);
         state.applyDelivered(new ConsumerOp.Delivered(1, 1, 2, 0), config(AckPolicy.EXPLICIT, 1), 0);
         assertThat(state.pending()).containsOnlyKeys(2L);
-        assertThat(state.floorStream()).isZero();
+        assertThat(state.ackFloorStreamSeq()).isZero();
         assertThat(neededAmongFirstFive(AckPolicy.EXPLICIT)).containsExactly(1L, 2L, 3L, 4L, 5L);
     }
 
@@ -81,9 +81,9 @@ final class ConsumerStateTest {
     void floorAdvancesToNextPendingMessage() {
         deliver(AckPolicy.EXPLICIT, 1, 2, 3, 4);
         acknowledge(AckPolicy.EXPLICIT, 2);
-        assertThat(state.floorStream()).isZero();
+        assertThat(state.ackFloorStreamSeq()).isZero();
         acknowledge(AckPolicy.EXPLICIT, 1);
-        assertThat(state.floorStream()).isEqualTo(2);
+        assertThat(state.ackFloorStreamSeq()).isEqualTo(2);
     }
 
     @Test
@@ -106,7 +106,7 @@ final class ConsumerStateTest {
         state.mutate(40_000, () -> deliver(AckPolicy.EXPLICIT, 2));
         state.mutate(80_000, () -> deliver(AckPolicy.EXPLICIT, 3));
         assertThat(state.onProcessKilled(killedAt)).isEqualTo(losesChanges);
-        assertThat(state.deliveredStream()).isEqualTo(delivered);
+        assertThat(state.deliveredStreamSeq()).isEqualTo(delivered);
     }
 
     /**
@@ -121,9 +121,9 @@ final class ConsumerStateTest {
         acknowledge(AckPolicy.EXPLICIT, 1);
         acknowledge(AckPolicy.EXPLICIT, 2);
         state.truncateTo(streamLastSeq);
-        assertThat(state.deliveredStream()).isEqualTo(deliveredStream);
-        assertThat(state.deliveredConsumer()).isEqualTo(deliveredConsumer);
-        assertThat(state.floorStream()).isEqualTo(floorStream);
+        assertThat(state.deliveredStreamSeq()).isEqualTo(deliveredStream);
+        assertThat(state.deliveredConsumerSeq()).isEqualTo(deliveredConsumer);
+        assertThat(state.ackFloorStreamSeq()).isEqualTo(floorStream);
         assertThat(state.pending()).hasSize(pendingCount);
     }
 }

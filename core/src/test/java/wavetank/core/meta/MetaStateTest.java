@@ -49,7 +49,7 @@ class MetaStateTest {
         assertThat(snapshot.streams()).extracting(StreamAssignment::name).containsExactly("FIRST", "SECOND", "LAST");
         assertThat(snapshot.consumers()).extracting(ConsumerAssignment::name).containsExactly("WORK");
         assertThat(state.size()).isEqualTo(3);
-        assertThat(state.streamsOn(1)).isEqualTo(3);
+        assertThat(state.streamCountOn(1)).isEqualTo(3);
         MetaState fresh = new MetaState();
         snapshot.streams().forEach(fresh::put);
         snapshot.consumers().forEach(fresh::put);

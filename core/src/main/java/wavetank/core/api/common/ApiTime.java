@@ -24,9 +24,9 @@ public final class ApiTime {
      * Returns the time from the first instant to the second in nanoseconds, saturating at about 292 years like Go's
      * {@code Time.Sub}.
      */
-    public static long nanosBetween(Instant now, Instant target) {
-        Duration remaining = Duration.between(now, target);
-        return remaining.compareTo(MAX_DURATION) > 0 ? Long.MAX_VALUE : remaining.toNanos();
+    public static long nanosBetween(Instant start, Instant end) {
+        Duration duration = Duration.between(start, end);
+        return duration.compareTo(MAX_DURATION) > 0 ? Long.MAX_VALUE : duration.toNanos();
     }
 
     /** Formats a time as RFC 3339 in UTC without trailing fractional zeros (Go {@code RFC3339Nano}). */

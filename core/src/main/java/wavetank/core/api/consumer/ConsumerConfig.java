@@ -93,7 +93,7 @@ public record ConsumerConfig(
     }
 
     /** Returns the pause deadline, or {@link ApiTime#ZERO} if none is set. */
-    public Instant pauseEnd() {
+    public Instant pauseDeadline() {
         Instant until = pauseUntil;
         return until == null ? ApiTime.ZERO : until;
     }

@@ -23,7 +23,7 @@ public final class SubjectMapping {
     }
 
     private static final Pattern FUNCTION_CALL = Pattern.compile("\\{\\{\\s*(\\w+)\\s*\\((.*)\\)\\s*}}");
-    private static final Pattern NUMBERS = Pattern.compile("\\s*\\d{1,9}\\s*(,\\s*\\d{1,9}\\s*)*");
+    private static final Pattern NUMBER_LIST = Pattern.compile("\\s*\\d{1,9}\\s*(,\\s*\\d{1,9}\\s*)*");
     private static final int FNV_OFFSET = 0x811c9dc5;
     private static final int FNV_PRIME = 0x01000193;
 
@@ -83,7 +83,7 @@ public final class SubjectMapping {
 
     private void parse(String dest) {
         String[] parts = dest.split("\\.", -1);
-        error = validateShape(List.of(parts));
+        error = validateDestinationStructure(List.of(parts));
         for (int i = 0; i < parts.length && error.isEmpty(); i++) {
             tokens.add(parts[i].equals(">") ? (subject, captures) -> captures.get(wildcards) : parseToken(parts[i]));
         }
@@ -93,7 +93,7 @@ public final class SubjectMapping {
      * Checks that no token is empty and that source and destination either both end in {@code >} or neither does.
      * Returns the error text, or an empty string.
      */
-    private String validateShape(List<String> parts) {
+    private String validateDestinationStructure(List<String> parts) {
         int fullWildcardIndex = parts.indexOf(">");
         if (parts.contains("") || fullWildcardIndex >= 0 && fullWildcardIndex < parts.size() - 1) {
             return "invalid mapping destination: invalid transform"
@@ -225,7 +225,7 @@ public final class SubjectMapping {
                             ? argumentCountError(argumentCount)
                             : argumentCountError(count + 2),
                     text);
-        } else if (!NUMBERS.matcher(arguments).matches()) {
+        } else if (!NUMBER_LIST.matcher(arguments).matches()) {
             reject("function argument is invalid or in the wrong format", text);
         }
         return error.isEmpty();

@@ -29,7 +29,7 @@ public final class SubjectTree<T> {
         int literalCount;
 
         @Nullable
-        Node<T> partialWildcard;
+        Node<T> singleTokenWildcard;
 
         @Nullable
         Node<T> fullWildcard;
@@ -113,7 +113,7 @@ public final class SubjectTree<T> {
         }
 
         boolean isEmpty() {
-            return literalCount == 0 && partialWildcard == null && fullWildcard == null && values.isEmpty();
+            return literalCount == 0 && singleTokenWildcard == null && fullWildcard == null && values.isEmpty();
         }
     }
 
@@ -134,7 +134,7 @@ public final class SubjectTree<T> {
         if (child == null) {
             child = new Node<>(token);
             switch (token) {
-                case "*" -> node.partialWildcard = child;
+                case "*" -> node.singleTokenWildcard = child;
                 case ">" -> node.fullWildcard = child;
                 default -> node.put(child);
             }
@@ -144,7 +144,7 @@ public final class SubjectTree<T> {
 
     private static <T> @Nullable Node<T> child(Node<T> node, String token) {
         return switch (token) {
-            case "*" -> node.partialWildcard;
+            case "*" -> node.singleTokenWildcard;
             case ">" -> node.fullWildcard;
             default -> node.literalChild(token, 0, token.length());
         };
@@ -169,7 +169,7 @@ public final class SubjectTree<T> {
         remove(child, pattern, end + 1, value);
         if (child.isEmpty()) {
             switch (token) {
-                case "*" -> node.partialWildcard = null;
+                case "*" -> node.singleTokenWildcard = null;
                 case ">" -> node.fullWildcard = null;
                 default -> node.unlink(child);
             }
@@ -187,7 +187,7 @@ public final class SubjectTree<T> {
 
     private static <T> void match(Node<T> node, String subject, int from, Consumer<T> visitor) {
         if (from > subject.length()) {
-            emitValues(node, visitor);
+            visitValues(node, visitor);
             return;
         }
         int end = tokenEnd(subject, from);
@@ -195,11 +195,11 @@ public final class SubjectTree<T> {
         if (literalChild != null) {
             match(literalChild, subject, end + 1, visitor);
         }
-        if (node.partialWildcard != null) {
-            match(node.partialWildcard, subject, end + 1, visitor);
+        if (node.singleTokenWildcard != null) {
+            match(node.singleTokenWildcard, subject, end + 1, visitor);
         }
         if (node.fullWildcard != null) {
-            emitValues(node.fullWildcard, visitor);
+            visitValues(node.fullWildcard, visitor);
         }
     }
 
@@ -213,13 +213,13 @@ public final class SubjectTree<T> {
 
     private static <T> void forEachOverlapping(Node<T> node, String pattern, int from, Consumer<T> visitor) {
         if (from > pattern.length()) {
-            emitValues(node, visitor);
+            visitValues(node, visitor);
             return;
         }
         int end = tokenEnd(pattern, from);
         String token = pattern.substring(from, end);
         if (token.equals(">")) {
-            emitDescendants(node, visitor);
+            visitDescendants(node, visitor);
             return;
         }
         if (token.equals("*")) {
@@ -230,30 +230,30 @@ public final class SubjectTree<T> {
                 forEachOverlapping(literalChild, pattern, end + 1, visitor);
             }
         }
-        if (node.partialWildcard != null) {
-            forEachOverlapping(node.partialWildcard, pattern, end + 1, visitor);
+        if (node.singleTokenWildcard != null) {
+            forEachOverlapping(node.singleTokenWildcard, pattern, end + 1, visitor);
         }
         if (node.fullWildcard != null) {
-            emitValues(node.fullWildcard, visitor);
+            visitValues(node.fullWildcard, visitor);
         }
     }
 
-    private static <T> void emitDescendants(Node<T> node, Consumer<T> visitor) {
-        node.forEachLiteral(child -> emitSubtree(child, visitor));
-        if (node.partialWildcard != null) {
-            emitSubtree(node.partialWildcard, visitor);
+    private static <T> void visitDescendants(Node<T> node, Consumer<T> visitor) {
+        node.forEachLiteral(child -> visitSubtree(child, visitor));
+        if (node.singleTokenWildcard != null) {
+            visitSubtree(node.singleTokenWildcard, visitor);
         }
         if (node.fullWildcard != null) {
-            emitSubtree(node.fullWildcard, visitor);
+            visitSubtree(node.fullWildcard, visitor);
         }
     }
 
-    private static <T> void emitSubtree(Node<T> node, Consumer<T> visitor) {
-        emitValues(node, visitor);
-        emitDescendants(node, visitor);
+    private static <T> void visitSubtree(Node<T> node, Consumer<T> visitor) {
+        visitValues(node, visitor);
+        visitDescendants(node, visitor);
     }
 
-    private static <T> void emitValues(Node<T> node, Consumer<T> visitor) {
+    private static <T> void visitValues(Node<T> node, Consumer<T> visitor) {
         for (int i = 0; i < node.values.size(); i++) {
             visitor.accept(node.values.get(i));
         }

@@ -22,7 +22,7 @@ final class LogPage {
      */
     private int referenceCount;
 
-    static long numberOf(long index) {
+    static long pageNumberOf(long index) {
         return index / SIZE;
     }
 

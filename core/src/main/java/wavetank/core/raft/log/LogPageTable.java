@@ -18,12 +18,12 @@ final class LogPageTable {
     private long firstPageNumber;
 
     /** Returns the page that contains {@code index}. The table must have that page. */
-    LogPage at(long index) {
-        return pages.get((int) (LogPage.numberOf(index) - firstPageNumber));
+    LogPage pageContaining(long index) {
+        return pages.get((int) (LogPage.pageNumberOf(index) - firstPageNumber));
     }
 
-    private boolean covers(long index) {
-        long position = LogPage.numberOf(index) - firstPageNumber;
+    private boolean hasPageFor(long index) {
+        long position = LogPage.pageNumberOf(index) - firstPageNumber;
         return position >= 0 && position < pages.size();
     }
 
@@ -33,10 +33,11 @@ final class LogPageTable {
      */
     boolean tryShare(
             LogPageTable other, long index, @Nullable EntryBatch[] slots, @Nullable CommitOffsets offsets, int slot) {
-        if (!other.covers(index) || !other.at(index).matches(LogPage.positionOf(index), slots, offsets, slot)) {
+        if (!other.hasPageFor(index)
+                || !other.pageContaining(index).matches(LogPage.positionOf(index), slots, offsets, slot)) {
             return false;
         }
-        retain(index, other.at(index));
+        retainAndAppend(index, other.pageContaining(index));
         return true;
     }
 
@@ -44,18 +45,23 @@ final class LogPageTable {
      * Appends a page filled from {@code slots} and {@code offsets}, starting at array index {@code slot}. Reuses a page
      * from the free list of {@code freePageSource} if there is one.
      */
-    void add(LogPageTable donor, long index, @Nullable EntryBatch[] slots, @Nullable CommitOffsets offsets, int slot) {
-        LogPage page = donor.hasFreePage() ? donor.freePages.pop() : new LogPage();
+    void add(
+            LogPageTable freePageSource,
+            long index,
+            @Nullable EntryBatch[] slots,
+            @Nullable CommitOffsets offsets,
+            int slot) {
+        LogPage page = freePageSource.hasFreePage() ? freePageSource.freePages.pop() : new LogPage();
         page.write(LogPage.positionOf(index), slots, offsets, slot);
-        retain(index, page);
+        retainAndAppend(index, page);
     }
 
     boolean hasFreePage() {
         return !freePages.isEmpty();
     }
 
-    private void retain(long index, LogPage page) {
-        firstPageNumber = LogPage.numberOf(index) - pages.size();
+    private void retainAndAppend(long index, LogPage page) {
+        firstPageNumber = LogPage.pageNumberOf(index) - pages.size();
         page.retain();
         pages.add(page);
     }
@@ -72,7 +78,7 @@ final class LogPageTable {
         if (pages.size() * MAX_FREE_RATIO < freePages.size()) {
             freePages.clear();
         }
-        int count = (int) Math.max(0, Math.min(pages.size(), LogPage.numberOf(index) - firstPageNumber));
+        int count = (int) Math.max(0, Math.min(pages.size(), LogPage.pageNumberOf(index) - firstPageNumber));
         for (int i = 0; i < count; i++) {
             release(pages.get(i));
         }

@@ -70,7 +70,7 @@ public final class RaftLog {
     private @Nullable TermRuns olderRuns;
 
     /** The last index up to which the disk matches this log. */
-    private long durableLast;
+    private long lastDurableIndex;
 
     /** Entries that were truncated but are still on disk because the truncation is not synced, or null. */
     private @Nullable TruncatedTail truncatedTail;
@@ -117,7 +117,7 @@ public final class RaftLog {
 
     /** Returns the term of the predecessor of {@code index}, which must be in the log. */
     public long prevTermAt(long index) {
-        assert contains(index) : missingMessage(index);
+        assert contains(index) : missingIndexErrorText(index);
         return index == 1 ? 0 : term(index - 1);
     }
 
@@ -134,21 +134,21 @@ public final class RaftLog {
     }
 
     public EntryBatch entriesAt(long index) {
-        assert contains(index) : missingMessage(index);
+        assert contains(index) : missingIndexErrorText(index);
         EntryBatch entries = slot(index) < 0 ? pageOf(index).entriesAt(index) : slots[slot(index)];
         if (entries == null) {
-            throw new AssertionError(missingMessage(index));
+            throw new AssertionError(missingIndexErrorText(index));
         }
         return entries;
     }
 
-    private String missingMessage(long index) {
+    private String missingIndexErrorText(long index) {
         return index + " not in " + this;
     }
 
     /** Returns the leader's commit index that was sent with the entry at {@code index}. */
     public long commitAt(long index) {
-        assert contains(index) : missingMessage(index);
+        assert contains(index) : missingIndexErrorText(index);
         return index
                 - 1
                 - (slot(index) < 0
@@ -167,7 +167,7 @@ public final class RaftLog {
             runStart = prevIndex;
             runTerm = prevTerm;
         }
-        assert prevIndex == last : gapMessage(prevIndex);
+        assert prevIndex == last : gapErrorText(prevIndex);
         if (slot(last + 1) == slots.length) {
             resize(slots.length + slots.length / 2);
         }
@@ -181,7 +181,7 @@ public final class RaftLog {
         return size;
     }
 
-    private String gapMessage(long prevIndex) {
+    private String gapErrorText(long prevIndex) {
         return prevIndex + " is not the last index of " + this;
     }
 
@@ -214,8 +214,8 @@ public final class RaftLog {
 
     /** Removes all entries after {@code index}. If none remain, the log continues from {@code index}. */
     public void truncateAfter(long index) {
-        if (index < durableLast && !isEmpty()) {
-            rememberTail(index);
+        if (index < lastDurableIndex && !isEmpty()) {
+            saveTruncatedTail(index);
         }
         while (last > index && !isEmpty()) {
             dropLast();
@@ -230,11 +230,11 @@ public final class RaftLog {
      * Saves the durable entries that a truncation is about to remove, so that they can be restored after a power
      * failure. They are placed before those saved by earlier unsynced truncations.
      */
-    private void rememberTail(long index) {
+    private void saveTruncatedTail(long index) {
         long from = Math.max(index + 1, first);
-        if (from <= durableLast) {
+        if (from <= lastDurableIndex) {
             List<TruncatedEntry> tail = new ArrayList<>();
-            for (long i = from; i <= durableLast; i++) {
+            for (long i = from; i <= lastDurableIndex; i++) {
                 tail.add(new TruncatedEntry(term(i), commitAt(i), prevTermAt(i), entriesAt(i)));
             }
             if (truncatedTail != null) {
@@ -242,26 +242,26 @@ public final class RaftLog {
             }
             truncatedTail = new TruncatedTail(from, tail);
         }
-        durableLast = Math.max(index, first - 1);
+        lastDurableIndex = Math.max(index, first - 1);
     }
 
     // ---- durability
 
     /** Returns the number of unsynced writes: one per appended entry, plus one for an unsynced truncation. */
     public long unsyncedCount() {
-        return last - durableLast + (truncatedTail == null ? 0 : 1);
+        return last - lastDurableIndex + (truncatedTail == null ? 0 : 1);
     }
 
     /**
      * Returns whether the first {@code survivingWrites} unsynced writes, which survive a power failure, include an
      * appended entry. An unsynced truncation counts as the first write.
      */
-    public boolean keepsUnsyncedEntry(long survivingWrites) {
+    public boolean survivingWritesIncludeEntry(long survivingWrites) {
         return survivingWrites > (truncatedTail == null ? 0 : 1);
     }
 
     public void markSynced() {
-        durableLast = last;
+        lastDurableIndex = last;
         truncatedTail = null;
     }
 
@@ -270,7 +270,7 @@ public final class RaftLog {
      *
      * @return the number of entries lost
      */
-    public long loseUnsynced(long survivingWrites) {
+    public long discardUnsyncedWrites(long survivingWrites) {
         TruncatedTail tail = truncatedTail;
         truncatedTail = null;
         long lost;
@@ -278,7 +278,7 @@ public final class RaftLog {
             lost = Math.max(0, last - Math.max(first, tail.from) + 1);
             restore(tail);
         } else {
-            long lastSurviving = durableLast + survivingWrites - (tail == null ? 0 : 1);
+            long lastSurviving = lastDurableIndex + survivingWrites - (tail == null ? 0 : 1);
             lost = Math.max(0, last - lastSurviving);
             truncateAfter(last - lost);
         }
@@ -305,18 +305,18 @@ public final class RaftLog {
      */
     public void compactTo(long index) {
         int usedSlots = slot(last + 1);
-        boolean beyondDurable = index > durableLast;
+        boolean isPastLastDurableIndex = index > lastDurableIndex;
         if (index >= first) {
             dropUpTo(Math.min(index, last));
         }
         if (isEmpty()) {
             restartAfter(Math.max(index, last));
-            truncatedTail = beyondDurable && truncatedTailExtendsPast(index) ? null : truncatedTail;
+            truncatedTail = isPastLastDurableIndex && truncatedTailExtendsPast(index) ? null : truncatedTail;
         } else if (olderRuns != null) {
             olderRuns.dropBefore(index, runStart);
         }
-        if (index > durableLast) {
-            durableLast = Math.min(index, last);
+        if (index > lastDurableIndex) {
+            lastDurableIndex = Math.min(index, last);
             truncatedTail = null;
         }
         shrink(usedSlots);
@@ -367,7 +367,7 @@ public final class RaftLog {
 
     private void dropLast() {
         if (slot(last) < 0) {
-            unpageLast();
+            moveLastPageToSlots();
         }
         bytes -= recordSize(last);
         slots[slot(last--)] = null;
@@ -376,7 +376,7 @@ public final class RaftLog {
     private void restartAfter(long index) {
         first = index + 1;
         last = index;
-        durableLast = index;
+        lastDurableIndex = index;
         runStart = 0;
         runTerm = 0;
         if (olderRuns != null) {
@@ -436,7 +436,7 @@ public final class RaftLog {
 
     /** Appends the page that starts at {@code index}, shared with another replica if one has the same contents. */
     private void addPage(LogPageTable table, long index, @Nullable Owner[] group) {
-        LogPageTable donor = table;
+        LogPageTable freePageSource = table;
         for (Owner owner : group) {
             LogPageTable other = owner == null ? null : owner.log().pages;
             if (other == null) {
@@ -445,22 +445,22 @@ public final class RaftLog {
             if (table.tryShare(other, index, slots, commitOffsets, slot(index))) {
                 return;
             }
-            donor = other.hasFreePage() ? other : donor;
+            freePageSource = other.hasFreePage() ? other : freePageSource;
         }
-        table.add(donor, index, slots, commitOffsets, slot(index));
+        table.add(freePageSource, index, slots, commitOffsets, slot(index));
     }
 
     /** Returns whether {@code index} is the first index of a page. */
-    public static boolean startsPage(long index) {
+    public static boolean isFirstIndexOfPage(long index) {
         return LogPage.positionOf(index) == 0;
     }
 
     private LogPage pageOf(long index) {
-        return requireNonNull(pages).at(index);
+        return requireNonNull(pages).pageContaining(index);
     }
 
     /** Moves the last page back into the slot array, which must be empty. */
-    private void unpageLast() {
+    private void moveLastPageToSlots() {
         LogPage page = pageOf(last);
         pagedCount = Math.max(0, pagedCount - LogPage.SIZE);
         if (slots.length < LogPage.SIZE) {
@@ -500,7 +500,7 @@ public final class RaftLog {
     public RaftLog copy(int unsynced) {
         RaftLog copy = new RaftLog();
         copy.copyFrom(this);
-        copy.durableLast = last - unsynced;
+        copy.lastDurableIndex = last - unsynced;
         return copy;
     }
 
@@ -516,7 +516,7 @@ public final class RaftLog {
         runStart = other.runStart;
         runTerm = other.runTerm;
         olderRuns = other.olderRuns == null ? null : other.olderRuns.copy();
-        durableLast = other.durableLast;
+        lastDurableIndex = other.lastDurableIndex;
         truncatedTail = other.truncatedTail;
     }
 

@@ -32,7 +32,7 @@ final class AppendEntryHandler {
             node.electionTimer.reset(now);
         }
         long leaderTerm = message.leaderTerm != 0 ? message.leaderTerm : message.term;
-        if (node.role() != Role.FOLLOWER && !yieldToLeader(node, now, message.from, leaderTerm, out)) {
+        if (node.role() != Role.FOLLOWER && !stepDownIfLeaderIsCurrent(node, now, message.from, leaderTerm, out)) {
             return;
         }
         if (!live && isFromEarlierCatchup(node, message)) {
@@ -66,7 +66,8 @@ final class AppendEntryHandler {
      * Makes a leader or candidate follow a leader of an equal or higher term. Returns false if the entry must be
      * dropped.
      */
-    private static boolean yieldToLeader(RaftState node, long now, int sender, long leaderTerm, RaftEffects out) {
+    private static boolean stepDownIfLeaderIsCurrent(
+            RaftState node, long now, int sender, long leaderTerm, RaftEffects out) {
         if (leaderTerm < node.term()) {
             if (node.role() == Role.LEADER) {
                 rejectStaleTerm(node, sender, out);
@@ -111,7 +112,7 @@ final class AppendEntryHandler {
      * the catch-up continues.
      */
     private static boolean updateCatchup(RaftState node, long now, Message message, boolean live, RaftEffects out) {
-        if (node.catchup.isDone(node.lastTerm(), node.lastIndex())) {
+        if (node.catchup.hasReachedTarget(node.lastTerm(), node.lastIndex())) {
             node.catchup.markCompleted();
             node.endCatchup(out);
             return true;
@@ -175,7 +176,7 @@ final class AppendEntryHandler {
             if (!node.store(now, message.term, message.commit, entries, out)) {
                 return;
             }
-            node.resetInitializing(now);
+            node.endInitialization(now);
             if (!entries.operationsOnly()) {
                 onControlEntriesStored(node, now, entries, live, out);
             }

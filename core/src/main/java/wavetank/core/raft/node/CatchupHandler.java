@@ -26,20 +26,20 @@ final class CatchupHandler {
     /** Handles a follower's request for the entries after its last index. */
     static void onRequest(RaftState node, long now, Message request, RaftEffects out) {
         endPreviousCatchup(node, now, request.from, out);
-        long from = request.index + 1;
-        if (from < node.log.first()) {
-            from = sendSnapshot(node, now, request, out);
-            if (from == 0 || from > node.log.last()) {
+        long startIndex = request.index + 1;
+        if (startIndex < node.log.first()) {
+            startIndex = sendSnapshot(node, now, request, out);
+            if (startIndex == 0 || startIndex > node.log.last()) {
                 return;
             }
         }
-        if (from > node.log.last()) {
-            out.log(LogLevel.WARN, "Request from follower for entry at index [" + from + "] errored - EOF");
+        if (startIndex > node.log.last()) {
+            out.log(LogLevel.WARN, "Request from follower for entry at index [" + startIndex + "] errored - EOF");
             node.becomeFollower(now, NO_PEER, TransitionReason.CATCHUP_FAILED, out);
             return;
         }
         CatchupSession session =
-                node.leaderState.startCatchup(now, request.from, request.inbox, from, node.lastIndex());
+                node.leaderState.startCatchup(now, request.from, request.inbox, startIndex, node.lastIndex());
         if (sendBurst(node, session, out)) {
             finish(node, now, session, out);
         }

@@ -97,7 +97,7 @@ final class CommitHandler {
             return;
         }
         node.progress.recordProcessed(now, index, appliedIndex);
-        long snapshotEntry = node.progress.pendingSnapshotEntry();
+        long snapshotEntry = node.progress.pendingSnapshotEntryIndex();
         if (snapshotEntry != 0 && node.processed() >= snapshotEntry) {
             SnapshotHandler.installFromEntry(node, snapshotEntry, out);
         }

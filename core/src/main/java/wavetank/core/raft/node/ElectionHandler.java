@@ -49,14 +49,16 @@ final class ElectionHandler {
 
     /** Schedules an election after a short random delay (NATS {@code Campaign}, {@code randCampaignTimeout}). */
     static void campaign(RaftState node, long now) {
-        long spread = ElectionTimer.CAMPAIGN_MAX_DELAY - ElectionTimer.CAMPAIGN_MIN_DELAY;
-        scheduleElection(node, now + ElectionTimer.CAMPAIGN_MIN_DELAY + node.draw(spread, RandomStream.CAMPAIGN, now));
+        long delayRange = ElectionTimer.CAMPAIGN_MAX_DELAY - ElectionTimer.CAMPAIGN_MIN_DELAY;
+        scheduleElection(
+                node,
+                now + ElectionTimer.CAMPAIGN_MIN_DELAY + node.randomBelow(delayRange, RandomStream.CAMPAIGN, now));
     }
 
     /** Schedules an election on the group's preferred first leader (NATS {@code CampaignImmediately}). */
     static void campaignImmediately(RaftState node, long now) {
         node.markPreferredLeader();
-        node.resetInitializing(now);
+        node.endInitialization(now);
         scheduleElection(node, now + ElectionTimer.CAMPAIGN_MIN_DELAY / 2);
     }
 
@@ -137,14 +139,14 @@ final class ElectionHandler {
 
     private static boolean hasWon(RaftState node) {
         return node.tally.hasQuorum(node.clusterSize())
-                || (node.tally.isUnanimous(node.clusterSize()) && canWinWithEmptyVotes(node));
+                || (node.tally.isUnanimous(node.clusterSize()) && canWinWithEmptyLogVoters(node));
     }
 
     /**
      * Returns whether votes from peers with empty logs can elect this node. In the {@code textbook} profile, which
      * guards against log loss, they can only do so if this node's log is also empty.
      */
-    private static boolean canWinWithEmptyVotes(RaftState node) {
+    private static boolean canWinWithEmptyLogVoters(RaftState node) {
         return node.lastIndex() == 0 || !node.profile().guardsAgainstLogLoss();
     }
 
@@ -165,7 +167,7 @@ final class ElectionHandler {
         }
         boolean canVote = node.canVoteFor(request.from);
         // A new node's log is empty because it has no data yet, so its vote counts normally.
-        boolean reportEmpty = emptyLog && !(canVote && node.isInitializing());
+        boolean reportEmptyLog = emptyLog && !(canVote && node.isInitializing());
         boolean granted = false;
         if (canVote && isUpToDate(node, request.prevTerm, request.prevIndex)) {
             granted = grantVote(node, now, request.from, out);
@@ -174,7 +176,7 @@ final class ElectionHandler {
             campaign(node, now);
         }
         if (granted || node.role() != Role.CLOSED) {
-            out.voteResponse(request.from, node.term(), granted, reportEmpty);
+            out.voteResponse(request.from, node.term(), granted, reportEmptyLog);
         }
     }
 

@@ -139,22 +139,22 @@ public abstract class HostedNode implements RaftView, SkippedHeartbeats {
 
     @Override
     public final long commit() {
-        return node != null ? node.commit() : quiescedGroup().index;
+        return node != null ? node.commit() : quiescedGroup().lastIndex;
     }
 
     @Override
     public final long highestKnownCommit() {
-        return node != null ? node.highestKnownCommit() : quiescedGroup().index;
+        return node != null ? node.highestKnownCommit() : quiescedGroup().lastIndex;
     }
 
     @Override
     public final long processed() {
-        return node != null ? node.processed() : quiescedGroup().index;
+        return node != null ? node.processed() : quiescedGroup().lastIndex;
     }
 
     @Override
     public final long applied() {
-        return node != null ? node.applied() : quiescedGroup().index;
+        return node != null ? node.applied() : quiescedGroup().lastIndex;
     }
 
     @Override
@@ -164,7 +164,7 @@ public abstract class HostedNode implements RaftView, SkippedHeartbeats {
 
     @Override
     public final long lastIndex() {
-        return node != null ? node.lastIndex() : quiescedGroup().index;
+        return node != null ? node.lastIndex() : quiescedGroup().lastIndex;
     }
 
     @Override

@@ -87,7 +87,7 @@ final class LeaderHandler {
         if (node.role() != Role.LEADER) {
             return;
         }
-        boolean shouldAdd = MembershipHandler.trackPeer(node, now, response);
+        boolean shouldAddPeer = MembershipHandler.trackPeer(node, now, response);
         if (response.success) {
             onAck(node, now, response, out);
         } else if (response.inbox != 0) {
@@ -95,7 +95,7 @@ final class LeaderHandler {
         } else if (response.term > node.term()) {
             onHigherTerm(node, now, response.term, out);
         }
-        if (shouldAdd) {
+        if (shouldAddPeer) {
             MembershipHandler.proposeAdd(node, now, response.from, out);
         }
     }

@@ -13,7 +13,7 @@ import wavetank.core.raft.log.EntryBatch;
 /** Makes a leader step down and transfer its leadership to another peer (NATS {@code StepDown}). */
 final class LeadershipTransfer {
     /** A peer is healthy if it was in contact within this many heartbeat intervals. */
-    private static final int HEALTHY_HEARTBEATS = 3;
+    private static final int MAX_HEARTBEATS_WITHOUT_CONTACT = 3;
 
     private LeadershipTransfer() {}
 
@@ -41,14 +41,14 @@ final class LeadershipTransfer {
     private static int selectTarget(RaftState node, long now, int preferred) {
         long candidates = node.onlinePeers() & ~PeerSets.of(node.self());
         long healthy = node.members.peersInContact(
-                candidates, now, HEALTHY_HEARTBEATS * node.timings().heartbeat());
+                candidates, now, MAX_HEARTBEATS_WITHOUT_CONTACT * node.timings().heartbeat());
         if (healthy == 0) {
             return NO_PEER;
         }
         if (preferred != NO_PEER && PeerSets.contains(healthy, preferred)) {
             return preferred;
         }
-        long peersToSkip = node.draw(Long.bitCount(healthy), RandomStream.STEP_DOWN_TARGET, now);
+        long peersToSkip = node.randomBelow(Long.bitCount(healthy), RandomStream.STEP_DOWN_TARGET, now);
         for (long i = 0; i < peersToSkip; i++) {
             healthy &= healthy - 1;
         }

@@ -47,9 +47,9 @@ interface MembershipProtocol {
      * @param previousSize the previous cluster size, which exceeds the number of known peers while a meta group
      *     bootstraps
      * @param size the number of peers known now
-     * @param grown true after an addition, false after a removal
+     * @param isAddition true after an addition, false after a removal
      */
-    default int clusterSize(int previousSize, int size, boolean grown) {
+    default int clusterSize(int previousSize, int size, boolean isAddition) {
         return size;
     }
 

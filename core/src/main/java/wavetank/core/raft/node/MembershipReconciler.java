@@ -30,7 +30,7 @@ final class MembershipReconciler {
         if (surplus != 0) {
             MembershipHandler.proposeRemove(node, now, Long.numberOfTrailingZeros(surplus), out);
         } else {
-            node.setOnline(desired);
+            node.setOnlinePeers(desired);
             LeadershipTransfer.stepDown(node, now, NO_PEER, TransitionReason.STEP_DOWN_REQUESTED, out);
         }
     }

@@ -49,7 +49,7 @@ final class NodeRecovery {
                 return false;
             }
             case IGNORE_SNAPSHOT -> recoverFromLogOnly(node);
-            case DISCARD_REPLICA -> node.storage.discard();
+            case DISCARD_REPLICA -> node.storage.discardCorruptLogAndSnapshot();
         }
         node.storage.loseSnapshot();
         return true;

@@ -51,9 +51,9 @@ final class PeerSetUpdater {
     }
 
     /** Recomputes the cluster size and returns whether it decreased (NATS {@code adjustClusterSizeAndQuorum}). */
-    private static boolean adjustClusterSize(RaftState node, long now, boolean grown) {
+    private static boolean adjustClusterSize(RaftState node, long now, boolean isAddition) {
         int previousSize = node.clusterSize();
-        int size = node.protocol.clusterSize(previousSize, node.members.size(), grown);
+        int size = node.protocol.clusterSize(previousSize, node.members.size(), isAddition);
         node.members.setClusterSize(size);
         if (size > previousSize) {
             node.members.recordGrowth(now);

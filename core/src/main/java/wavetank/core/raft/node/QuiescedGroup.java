@@ -9,14 +9,14 @@ import wavetank.core.raft.log.RaftLog;
  * including the leader's timers. Per-member state is in {@link QuiescedNode}.
  */
 public final class QuiescedGroup {
-    final int group;
+    final int groupId;
     final RaftTimings timings;
     final RandomSource random;
     final byte leader;
     final long term;
 
     /** The last log index. Its entry has the term {@link #term} and is committed and applied on every member. */
-    final long index;
+    final long lastIndex;
 
     final long peers;
     final short clusterSize;
@@ -42,12 +42,12 @@ public final class QuiescedGroup {
 
     /** Captures the state of a leader for which {@link Quiescence#canQuiesceLeader} is true. */
     public QuiescedGroup(RaftNode leader) {
-        this.group = leader.group;
+        this.groupId = leader.groupId;
         this.timings = leader.timings();
         this.random = leader.random;
         this.leader = (byte) leader.self();
         this.term = leader.term();
-        this.index = leader.lastIndex();
+        this.lastIndex = leader.lastIndex();
         this.peers = leader.peers();
         this.clusterSize = (short) leader.clusterSize();
         this.log = leader.log;
@@ -55,6 +55,6 @@ public final class QuiescedGroup {
         this.voters = leader.voters();
         this.campaignedAt = leader.members.lastContact(leader.self());
         this.leaderSince = leader.leaderSince();
-        this.quorumCheckAt = leader.leaderState.quorumCheckAt();
+        this.quorumCheckAt = leader.leaderState.nextQuorumCheckAt();
     }
 }

@@ -24,7 +24,7 @@ import wavetank.core.raft.storage.RaftStorage;
 final class QuiescedNode {
     /**
      * State that rarely differs from its defaults. Members that have only default values share the instance
-     * {@link #NONE}.
+     * {@link #DEFAULTS}.
      *
      * @param voters the peers that voted for a follower in its last campaign
      * @param catchup null if the node has never requested a catch-up
@@ -44,7 +44,7 @@ final class QuiescedNode {
             @Nullable PeerAdmission admission,
             @Nullable Membership members,
             @Nullable RaftStorage storage) {
-        static final ExtraState NONE =
+        static final ExtraState DEFAULTS =
                 new ExtraState(false, false, 0, PeerSets.ALL, Membership.NEVER_GROWN, 0, 0, null, null, null, null);
 
         static ExtraState of(RaftState node, QuiescedGroup group, long contactedPeers) {
@@ -58,22 +58,22 @@ final class QuiescedNode {
                     node.isScalingUp(),
                     isLeader ? 0 : node.voters(),
                     node.onlinePeers(),
-                    node.members.grownAt(),
+                    node.members.lastGrowthTime(),
                     node.lostQuorumSignalledAt(),
                     node.overrunCount(),
                     node.catchup.inbox() == 0 ? null : node.catchup,
                     node.admission.isEmpty() ? null : node.admission,
                     node.members.hasProgressOnlyFor(contactedPeers, isLeader) ? null : node.members,
                     defaultStorage ? null : node.storage);
-            return extra.isDefault() ? NONE : extra;
+            return extra.isDefault() ? DEFAULTS : extra;
         }
 
         private boolean isDefault() {
             return !observer
                     && !scaleUp
                     && voters == 0
-                    && onlinePeers == NONE.onlinePeers
-                    && grownAt == NONE.grownAt
+                    && onlinePeers == DEFAULTS.onlinePeers
+                    && grownAt == DEFAULTS.grownAt
                     && lostQuorumSignalledAt == 0
                     && overrunCount == 0
                     && catchup == null
@@ -83,7 +83,7 @@ final class QuiescedNode {
         }
 
         void restore(RaftState node) {
-            node.setOnline(onlinePeers);
+            node.setOnlinePeers(onlinePeers);
             node.members.recordGrowth(grownAt);
             node.recordLostQuorumSignal(lostQuorumSignalledAt);
             node.overrun.restore(overrunCount);
@@ -112,7 +112,7 @@ final class QuiescedNode {
 
     final @Nullable RaftSnapshot snapshot;
     private final int unsyncedCount;
-    private final long nextSync;
+    private final long encodedNextSyncTime;
     private final int storeNumber;
     private final boolean isFileBacked;
     private final boolean foundingMember;
@@ -134,7 +134,7 @@ final class QuiescedNode {
         this.log = isLeader() || node.log.isSmallAndEqualTo(group.log) ? group.log : node.log;
         this.snapshot = node.storage.snapshot();
         this.unsyncedCount = (int) node.log.unsyncedCount();
-        this.nextSync = node.storage.syncTimer().encodedNextSyncTime();
+        this.encodedNextSyncTime = node.storage.syncTimer().encodedNextSyncTime();
         this.storeNumber = node.storage.storeNumber();
         this.isFileBacked = node.storage.isFileBacked();
         this.foundingMember = node.storage.isFoundingMember();
@@ -185,7 +185,7 @@ final class QuiescedNode {
         if (extra.members != null) {
             return extra.members.replicated(peer);
         }
-        return isLeader() && heartbeats.receivesFrom(peer) ? group.index : 0;
+        return isLeader() && heartbeats.receivesFrom(peer) ? group.lastIndex : 0;
     }
 
     long deadline(SkippedHeartbeats heartbeats) {
@@ -193,7 +193,7 @@ final class QuiescedNode {
             return heartbeats.lastHeartbeatAt() + group.timings.heartbeat();
         }
         long resetAt = heartbeats.lastReceivedFrom(group.leader);
-        return ElectionTimer.deadlineIfResetAt(resetAt, group.timings, group.random, group.group, self);
+        return ElectionTimer.deadlineIfResetAt(resetAt, group.timings, group.random, group.groupId, self);
     }
 
     // ---- waking
@@ -201,12 +201,12 @@ final class QuiescedNode {
     /** Rebuilds the node in the state it would have if no heartbeat had been skipped. */
     RaftNode wake(SkippedHeartbeats heartbeats) {
         RaftOptions options =
-                new RaftOptions(group.group, self, profile, group.timings, !initializing, false, extra.observer);
+                new RaftOptions(group.groupId, self, profile, group.timings, !initializing, false, extra.observer);
         RaftNode node = new RaftNode(options, extra.storage == null ? restoreStorage() : extra.storage, group.random);
         node.restoreTermAndVote(startedAt, group.term, vote);
         node.restoreRole(group.leader, extra.scaleUp);
-        node.setLastEntry(group.term, group.index);
-        node.progress.skipTo(group.index, appliedAt);
+        node.setLastEntry(group.term, group.lastIndex);
+        node.progress.skipTo(group.lastIndex, appliedAt);
         node.progress.setSnapshotIndex(snapshotIndex());
         node.tally.restore(voters());
         restoreMembers(node.members, heartbeats);
@@ -230,7 +230,7 @@ final class QuiescedNode {
             storage.markFoundingMember();
         }
         storage.assignToDisk(storeNumber, isFileBacked);
-        storage.syncTimer().restore(nextSync, group.syncInterval);
+        storage.syncTimer().restore(encodedNextSyncTime, group.syncInterval);
         return storage;
     }
 

@@ -28,7 +28,7 @@ public final class Quiescence {
     public static boolean canQuiesceLeader(RaftNode node, long now, long running, long roundTrip) {
         return node.role() == Role.LEADER
                 && node.isLeader()
-                && node.leaderState.heartbeatAt() == now
+                && node.leaderState.nextHeartbeatAt() == now
                 && !node.leaderState.hasCatchups()
                 && node.leaderState.proposals().isEmpty()
                 && node.leaderState.isIdle(now)
@@ -68,7 +68,7 @@ public final class Quiescence {
                 && !node.isOverrun()
                 && !node.isOutOfResources()
                 && !node.isRecoveringFromLogLoss()
-                && node.progress.pendingSnapshotEntry() == 0
+                && node.progress.pendingSnapshotEntryIndex() == 0
                 && !node.hasPendingChange()
                 && !MembershipReconciler.isReconciling(node);
     }
@@ -76,7 +76,7 @@ public final class Quiescence {
     /** Returns whether every quorum check coincides with a heartbeat. */
     private static boolean isQuorumCheckAligned(RaftNode node, long now) {
         long heartbeat = node.timings().heartbeat();
-        long quorumCheckAt = node.leaderState.quorumCheckAt();
+        long quorumCheckAt = node.leaderState.nextQuorumCheckAt();
         return quorumCheckAt >= now
                 && (quorumCheckAt - now) % heartbeat == 0
                 && node.timings().lostQuorumCheck() % heartbeat == 0;

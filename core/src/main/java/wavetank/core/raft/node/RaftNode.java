@@ -217,7 +217,7 @@ public final class RaftNode extends RaftState {
      * @return false if this node is not the leader
      */
     public boolean stepDown(long now, int preferred, long online, RaftEffects out) {
-        setOnline(online);
+        setOnlinePeers(online);
         return LeadershipTransfer.stepDown(this, now, preferred, TransitionReason.STEP_DOWN_REQUESTED, out);
     }
 

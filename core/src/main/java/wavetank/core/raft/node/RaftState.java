@@ -34,7 +34,7 @@ import wavetank.core.raft.storage.WriteKind;
  */
 public abstract class RaftState implements RaftView {
     // ---- configuration
-    final int group;
+    final int groupId;
     final RandomSource random;
     final MembershipProtocol protocol;
     private final byte self;
@@ -91,7 +91,7 @@ public abstract class RaftState implements RaftView {
     private long onlinePeers = PeerSets.ALL;
 
     RaftState(RaftOptions options, RaftStorage storage, RandomSource random, MembershipProtocol protocol) {
-        this.group = options.group();
+        this.groupId = options.group();
         this.self = (byte) options.self();
         this.profile = options.profile();
         this.timings = options.timings();
@@ -102,7 +102,7 @@ public abstract class RaftState implements RaftView {
         this.log = storage.log();
         this.random = random;
         this.protocol = protocol;
-        this.electionTimer = new ElectionTimer(timings, random, group, self);
+        this.electionTimer = new ElectionTimer(timings, random, groupId, self);
         this.leaderState = new LeaderState(timings);
     }
 
@@ -134,7 +134,7 @@ public abstract class RaftState implements RaftView {
      * Becomes the leader (NATS {@code switchToLeader}). The caller must then append the first entry of the term, at
      * {@code firstIndexOfTerm}.
      */
-    void becomeLeader(long now, long firstIndex, RaftEffects out) {
+    void becomeLeader(long now, long firstIndexOfTerm, RaftEffects out) {
         transferTarget = false;
         if (logLossRecovery != null) {
             completeLogLossRecovery(); // a recovering node wins an election only if all logs are empty
@@ -142,7 +142,7 @@ public abstract class RaftState implements RaftView {
         updateLeader(self, out);
         transitionTo(Role.LEADER, TransitionReason.ELECTION_WON);
         electionTimer.cancel();
-        leaderState.activate(now, firstIndex);
+        leaderState.activate(now, firstIndexOfTerm);
     }
 
     /**
@@ -334,7 +334,7 @@ public abstract class RaftState implements RaftView {
     }
 
     /** Sets the servers that are not marked offline. Leadership is transferred only to one of them. */
-    public void setOnline(long peers) {
+    public void setOnlinePeers(long peers) {
         onlinePeers = peers;
     }
 
@@ -351,7 +351,7 @@ public abstract class RaftState implements RaftView {
     }
 
     /** Ends initialization because the node has data or is about to campaign (NATS {@code resetInitializing}). */
-    void resetInitializing(long now) {
+    void endInitialization(long now) {
         initializing = false;
         if (scaleUp) {
             scaleUp = false;
@@ -380,8 +380,8 @@ public abstract class RaftState implements RaftView {
     }
 
     /** Returns a random value in [0, bound) that depends only on the stream, this member and the time. */
-    long draw(long bound, RandomStream stream, long now) {
-        return random.below(bound, stream, group, self, now);
+    long randomBelow(long bound, RandomStream stream, long now) {
+        return random.below(bound, stream, groupId, self, now);
     }
 
     // ---- recovery from log loss

@@ -66,13 +66,13 @@ final class SnapshotHandler {
      */
     static void scheduleInstall(RaftState node, long entryIndex) {
         if (node.storage.snapshot() == null && node.log.commitAt(entryIndex) > 0) {
-            node.progress.setPendingSnapshotEntry(entryIndex);
+            node.progress.setPendingSnapshotEntryIndex(entryIndex);
         }
     }
 
     /** Installs a processed snapshot entry, which describes the state at the commit index that was sent with it. */
     static void installFromEntry(RaftState node, long entryIndex, RaftEffects out) {
-        node.progress.setPendingSnapshotEntry(0);
+        node.progress.setPendingSnapshotEntryIndex(0);
         RaftLog log = node.log;
         if (node.storage.snapshot() != null
                 || !log.contains(entryIndex)
@@ -117,8 +117,8 @@ final class SnapshotHandler {
                 out);
         node.setLastEntry(message.prevTerm, index);
         node.progress.setCommit(index);
-        node.progress.setPendingSnapshotEntry(0);
-        node.resetInitializing(now);
+        node.progress.setPendingSnapshotEntryIndex(0);
+        node.endInitialization(now);
         // As in NATS, the state machine is notified of the catch-up before it receives the snapshot if this is the
         // node's first snapshot, and afterwards otherwise.
         if (hadSnapshot) {

@@ -44,8 +44,8 @@ final class TextbookMembershipProtocol extends SpeculativeMembershipProtocol {
     public void onPeerStateCommitted(RaftState node, long now, long index, Entry.PeerState state, RaftEffects out) {
         long peers = state.peers();
         int changes = 0;
-        for (long later = index + 1; later <= node.lastIndex(); later++) {
-            EntryBatch entries = node.log.entriesAt(later);
+        for (long laterIndex = index + 1; laterIndex <= node.lastIndex(); laterIndex++) {
+            EntryBatch entries = node.log.entriesAt(laterIndex);
             peers = entries.applyMembershipChanges(peers);
             changes += entries.membershipChangeCount();
         }
@@ -88,8 +88,8 @@ final class TextbookMembershipProtocol extends SpeculativeMembershipProtocol {
     }
 
     @Override
-    public int clusterSize(int previousSize, int size, boolean grown) {
-        int previouslyKnown = grown ? size - 1 : size + 1;
+    public int clusterSize(int previousSize, int size, boolean isAddition) {
+        int previouslyKnown = isAddition ? size - 1 : size + 1;
         boolean bootstrapping = previouslyKnown < previousSize;
         return bootstrapping ? Math.max(previousSize, size) : size;
     }

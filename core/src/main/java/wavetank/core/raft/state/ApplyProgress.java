@@ -18,7 +18,7 @@ public final class ApplyProgress {
     /** The leader's commit index that was received while applying was paused (NATS {@code hcommit}), or 0. */
     private long deferredCommit;
 
-    private long pendingSnapshotEntry;
+    private long pendingSnapshotEntryIndex;
 
     public long commit() {
         return commit;
@@ -71,8 +71,8 @@ public final class ApplyProgress {
 
     /** Lowers the commit, processed and applied indexes after the log was truncated to {@code lastIndex}. */
     public void truncateTo(long lastIndex) {
-        if (pendingSnapshotEntry > lastIndex) {
-            pendingSnapshotEntry = 0;
+        if (pendingSnapshotEntryIndex > lastIndex) {
+            pendingSnapshotEntryIndex = 0;
         }
         commit = Math.min(commit, lastIndex);
         processed = Math.min(processed, commit);
@@ -100,12 +100,12 @@ public final class ApplyProgress {
     }
 
     /** Returns the index of a committed snapshot entry that is to be installed once it is processed, or 0. */
-    public long pendingSnapshotEntry() {
-        return pendingSnapshotEntry;
+    public long pendingSnapshotEntryIndex() {
+        return pendingSnapshotEntryIndex;
     }
 
-    public void setPendingSnapshotEntry(long index) {
-        pendingSnapshotEntry = index;
+    public void setPendingSnapshotEntryIndex(long index) {
+        pendingSnapshotEntryIndex = index;
     }
 
     // ---- pausing

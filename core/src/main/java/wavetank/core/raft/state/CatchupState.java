@@ -23,8 +23,8 @@ public final class CatchupState {
     private long targetTerm;
 
     private long targetIndex;
-    private long progressIndex;
-    private long progressAt;
+    private long lastObservedIndex;
+    private long lastProgressAt;
 
     /** Starts a catch-up with a new inbox, replacing an active one (NATS {@code createCatchup}). */
     public void start(long now, long newTargetTerm, long newTargetIndex, long lastIndex) {
@@ -33,8 +33,8 @@ public final class CatchupState {
         inbox = Math.max(now, inbox) + 1;
         targetTerm = newTargetTerm;
         targetIndex = newTargetIndex;
-        progressIndex = lastIndex;
-        progressAt = now;
+        lastObservedIndex = lastIndex;
+        lastProgressAt = now;
     }
 
     /** Keeps the current inbox open after the catch-up ends, so that entries still in flight are accepted. */
@@ -85,7 +85,7 @@ public final class CatchupState {
     }
 
     /** Returns whether a log that ends at the given position has reached the target. */
-    public boolean isDone(long lastTerm, long lastIndex) {
+    public boolean hasReachedTarget(long lastTerm, long lastIndex) {
         return lastTerm >= targetTerm && lastIndex >= targetIndex;
     }
 
@@ -94,11 +94,11 @@ public final class CatchupState {
      * arrives or the election timer fires.
      */
     public boolean checkStalled(long lastIndex, long now) {
-        if (progressIndex == lastIndex) {
-            return now - progressAt > STALL_TIMEOUT;
+        if (lastObservedIndex == lastIndex) {
+            return now - lastProgressAt > STALL_TIMEOUT;
         }
-        progressIndex = lastIndex;
-        progressAt = now;
+        lastObservedIndex = lastIndex;
+        lastProgressAt = now;
         return false;
     }
 
@@ -109,7 +109,7 @@ public final class CatchupState {
         completedInbox = other.completedInbox;
         targetTerm = other.targetTerm;
         targetIndex = other.targetIndex;
-        progressIndex = other.progressIndex;
-        progressAt = other.progressAt;
+        lastObservedIndex = other.lastObservedIndex;
+        lastProgressAt = other.lastProgressAt;
     }
 }

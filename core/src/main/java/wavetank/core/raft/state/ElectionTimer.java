@@ -84,10 +84,10 @@ public final class ElectionTimer {
      * {@code randElectionTimeout}).
      */
     public static long deadlineIfResetAt(long resetAt, RaftTimings timings, RandomSource random, int group, int self) {
-        long spread = timings.electionMax() - timings.electionMin();
+        long timeoutRange = timings.electionMax() - timings.electionMin();
         return resetAt
                 + timings.electionMin()
-                + random.below(spread, RandomStream.ELECTION_TIMEOUT, group, self, resetAt);
+                + random.below(timeoutRange, RandomStream.ELECTION_TIMEOUT, group, self, resetAt);
     }
 
     private boolean isTimeoutDrawn() {

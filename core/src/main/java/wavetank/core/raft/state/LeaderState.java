@@ -29,8 +29,8 @@ public final class LeaderState {
      */
     private long announceIndex;
 
-    private long heartbeatAt = NEVER;
-    private long quorumCheckAt = NEVER;
+    private long nextHeartbeatAt = NEVER;
+    private long nextQuorumCheckAt = NEVER;
 
     /** The time of the last appended entry (NATS {@code active}). */
     private long lastAppendAt;
@@ -54,8 +54,8 @@ public final class LeaderState {
         assert !active : "already leader";
         active = true;
         announceIndex = firstIndex;
-        heartbeatAt = now + timings.heartbeat();
-        quorumCheckAt = now + timings.lostQuorumCheck();
+        nextHeartbeatAt = now + timings.heartbeat();
+        nextQuorumCheckAt = now + timings.lostQuorumCheck();
     }
 
     /** Stops the timers and drops all acknowledgements, queued proposals and catch-ups. */
@@ -63,8 +63,8 @@ public final class LeaderState {
         active = false;
         announced = false;
         announceIndex = 0;
-        heartbeatAt = NEVER;
-        quorumCheckAt = NEVER;
+        nextHeartbeatAt = NEVER;
+        nextQuorumCheckAt = NEVER;
         activeCatchups = null;
         acks.clear();
         proposals.clear();
@@ -82,8 +82,8 @@ public final class LeaderState {
         announced = true;
         announcedAt = savedAnnouncedAt;
         lastAppendAt = lastHeartbeatAt - timings.heartbeat();
-        heartbeatAt = lastHeartbeatAt + timings.heartbeat();
-        quorumCheckAt = savedQuorumCheckAt > lastHeartbeatAt
+        nextHeartbeatAt = lastHeartbeatAt + timings.heartbeat();
+        nextQuorumCheckAt = savedQuorumCheckAt > lastHeartbeatAt
                 ? savedQuorumCheckAt
                 : nextTick(savedQuorumCheckAt, timings.lostQuorumCheck(), lastHeartbeatAt);
     }
@@ -112,36 +112,36 @@ public final class LeaderState {
 
     /** Returns the time of the next heartbeat, quorum check or catch-up timeout. */
     public long deadline() {
-        long earliest = Math.min(heartbeatAt, quorumCheckAt);
+        long earliest = Math.min(nextHeartbeatAt, nextQuorumCheckAt);
         for (CatchupSession session = activeCatchups; session != null; session = session.next) {
             earliest = Math.min(earliest, session.timeoutAt());
         }
         return earliest;
     }
 
-    public long heartbeatAt() {
-        return heartbeatAt;
+    public long nextHeartbeatAt() {
+        return nextHeartbeatAt;
     }
 
-    public long quorumCheckAt() {
-        return quorumCheckAt;
+    public long nextQuorumCheckAt() {
+        return nextQuorumCheckAt;
     }
 
     /** Returns whether the heartbeat timer is due, and if so advances it. */
     public boolean pollHeartbeat(long now) {
-        if (heartbeatAt > now) {
+        if (nextHeartbeatAt > now) {
             return false;
         }
-        heartbeatAt = nextTick(heartbeatAt, timings.heartbeat(), now);
+        nextHeartbeatAt = nextTick(nextHeartbeatAt, timings.heartbeat(), now);
         return true;
     }
 
     /** Returns whether the quorum check timer is due, and if so advances it. */
     public boolean pollQuorumCheck(long now) {
-        if (quorumCheckAt > now) {
+        if (nextQuorumCheckAt > now) {
             return false;
         }
-        quorumCheckAt = nextTick(quorumCheckAt, timings.lostQuorumCheck(), now);
+        nextQuorumCheckAt = nextTick(nextQuorumCheckAt, timings.lostQuorumCheck(), now);
         return true;
     }
 
@@ -249,8 +249,8 @@ public final class LeaderState {
     /** Asserts that this state is consistent with the node's role and returns true, for use in an {@code assert}. */
     public boolean assertInvariants(boolean isLeader) {
         assert active == isLeader : "leader state is active: " + active;
-        assert active == (heartbeatAt != NEVER) : "heartbeat timer: " + heartbeatAt;
-        assert active == (quorumCheckAt != NEVER) : "quorum check timer: " + quorumCheckAt;
+        assert active == (nextHeartbeatAt != NEVER) : "heartbeat timer: " + nextHeartbeatAt;
+        assert active == (nextQuorumCheckAt != NEVER) : "quorum check timer: " + nextQuorumCheckAt;
         assert active || !announced : "announced without being leader";
         assert !announced || announceIndex == 0 : "announced before index " + announceIndex;
         assert active || proposals.isEmpty() : proposals.size() + " proposals queued on a non-leader";

@@ -18,7 +18,7 @@ import wavetank.core.raft.RaftView;
  */
 public final class LogLossRecovery {
     /** The time (virtual µs) until which a forgotten vote may still count in an election. */
-    private final long notBefore;
+    private final long earliestCompletionTime;
 
     private final boolean joining;
 
@@ -36,7 +36,7 @@ public final class LogLossRecovery {
      * @param joining whether the node joins an existing group, whose initial state arrives in a snapshot
      */
     public LogLossRecovery(long now, RaftTimings timings, boolean joining) {
-        this.notBefore = now + 2 * timings.electionMax();
+        this.earliestCompletionTime = now + 2 * timings.electionMax();
         this.joining = joining;
     }
 
@@ -55,7 +55,7 @@ public final class LogLossRecovery {
             return false;
         }
         boolean committedLaterEntry = node.commit() > caughtUpIndex && node.termAt(node.commit()) == caughtUpTerm;
-        if (now < notBefore || !committedLaterEntry) {
+        if (now < earliestCompletionTime || !committedLaterEntry) {
             return false;
         }
         if (targetIndex == 0) {

@@ -15,11 +15,11 @@ import wavetank.core.raft.log.Entry;
  * needed to revert it (NATS {@code membChange}).
  */
 public final class Membership {
-    /** The result of {@link #grownAt()} if the cluster size has never increased. */
+    /** The result of {@link #lastGrowthTime()} if the cluster size has never increased. */
     public static final long NEVER_GROWN = -1;
 
     private static final long NO_CONTACT = RaftView.NO_CONTACT;
-    private static final int STRIDE = 2;
+    private static final int FIELDS_PER_PEER = 2;
     private static final long[] EMPTY = {};
 
     /** The peer set, one bit per peer. */
@@ -30,7 +30,7 @@ public final class Membership {
      */
     private short clusterSize;
 
-    private long grownAt = NEVER_GROWN;
+    private long lastGrowthTime = NEVER_GROWN;
 
     /**
      * Last contact time and last acknowledged index of each peer, in ascending peer order. Not allocated for a node
@@ -39,9 +39,9 @@ public final class Membership {
     private long[] progress = EMPTY;
 
     /** The only tracked peer and its last contact time, used until the progress table is allocated. */
-    private byte solePeer = NO_PEER;
+    private byte onlyTrackedPeer = NO_PEER;
 
-    private long solePeerContact;
+    private long onlyTrackedPeerLastContact;
 
     /** The appended but uncommitted addition or removal, or null. */
     private @Nullable PendingChange pendingChange;
@@ -80,18 +80,18 @@ public final class Membership {
         peers = newPeers;
         if (progress != EMPTY) {
             moveProgress(oldPeers);
-        } else if (!contains(solePeer)) {
-            solePeer = NO_PEER;
+        } else if (!contains(onlyTrackedPeer)) {
+            onlyTrackedPeer = NO_PEER;
         }
     }
 
     private void moveProgress(long oldPeers) {
         long[] oldProgress = progress;
-        progress = new long[size() * STRIDE];
+        progress = new long[size() * FIELDS_PER_PEER];
         for (long remaining = peers; remaining != 0; remaining &= remaining - 1) {
             int peer = Long.numberOfTrailingZeros(remaining);
             boolean wasMember = PeerSets.contains(oldPeers, peer);
-            int from = rank(oldPeers, peer) * STRIDE;
+            int from = rank(oldPeers, peer) * FIELDS_PER_PEER;
             progress[slot(peer)] = wasMember ? oldProgress[from] : NO_CONTACT;
             progress[slot(peer) + 1] = wasMember ? oldProgress[from + 1] : 0;
         }
@@ -125,16 +125,16 @@ public final class Membership {
     }
 
     /** Returns the virtual time (µs) at which the cluster size last increased (NATS {@code lsut}). */
-    public long grownAt() {
-        return grownAt;
+    public long lastGrowthTime() {
+        return lastGrowthTime;
     }
 
     public void recordGrowth(long time) {
-        grownAt = time;
+        lastGrowthTime = time;
     }
 
     public boolean hasGrownWithin(long now, long period) {
-        return grownAt != NEVER_GROWN && now - grownAt < period;
+        return lastGrowthTime != NEVER_GROWN && now - lastGrowthTime < period;
     }
 
     // ---- peer progress
@@ -144,12 +144,12 @@ public final class Membership {
     }
 
     private int slot(int peer) {
-        return rank(peers, peer) * STRIDE;
+        return rank(peers, peer) * FIELDS_PER_PEER;
     }
 
     public long lastContact(int peer) {
         if (progress == EMPTY) {
-            return peer == solePeer && peer != NO_PEER ? solePeerContact : NO_CONTACT;
+            return peer == onlyTrackedPeer && peer != NO_PEER ? onlyTrackedPeerLastContact : NO_CONTACT;
         }
         return contains(peer) ? progress[slot(peer)] : NO_CONTACT;
     }
@@ -158,9 +158,9 @@ public final class Membership {
         if (!contains(peer)) {
             return;
         }
-        if (progress == EMPTY && (peer == solePeer || solePeer == NO_PEER)) {
-            solePeer = (byte) peer;
-            solePeerContact = now;
+        if (progress == EMPTY && (peer == onlyTrackedPeer || onlyTrackedPeer == NO_PEER)) {
+            onlyTrackedPeer = (byte) peer;
+            onlyTrackedPeerLastContact = now;
         } else {
             progress()[slot(peer)] = now;
         }
@@ -172,12 +172,12 @@ public final class Membership {
     }
 
     private long[] createProgressTable() {
-        long[] table = new long[size() * STRIDE];
-        for (int i = 0; i < table.length; i += STRIDE) {
+        long[] table = new long[size() * FIELDS_PER_PEER];
+        for (int i = 0; i < table.length; i += FIELDS_PER_PEER) {
             table[i] = NO_CONTACT;
         }
-        if (solePeer != NO_PEER) {
-            table[slot(solePeer)] = solePeerContact;
+        if (onlyTrackedPeer != NO_PEER) {
+            table[slot(onlyTrackedPeer)] = onlyTrackedPeerLastContact;
         }
         progress = table;
         return table;
@@ -199,7 +199,7 @@ public final class Membership {
      */
     public void resetProgressExcept(int leader) {
         if (progress == EMPTY) {
-            solePeer = solePeer == leader ? solePeer : NO_PEER;
+            onlyTrackedPeer = onlyTrackedPeer == leader ? onlyTrackedPeer : NO_PEER;
             return;
         }
         for (long remaining = peers; remaining != 0; remaining &= remaining - 1) {

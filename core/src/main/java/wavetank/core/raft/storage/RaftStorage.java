@@ -162,7 +162,7 @@ public final class RaftStorage implements RaftLog.Owner {
      * @param group the storage of each replica, including this one
      */
     public void sharePages(long index, @Nullable RaftStorage[] group) {
-        if (RaftLog.startsPage(index)) {
+        if (RaftLog.isFirstIndexOfPage(index)) {
             log.moveToPages(index, group);
         }
     }
@@ -193,7 +193,7 @@ public final class RaftStorage implements RaftLog.Owner {
         }
         if (detectCorruption
                 && (termVote != null || peerFile != null || corruption.logShortened || firstUnreadableIndex() != 0)) {
-            discard();
+            discardCorruptLogAndSnapshot();
         }
         corruption.logShortened = false;
     }
@@ -313,12 +313,12 @@ public final class RaftStorage implements RaftLog.Owner {
         syncIfDue(now);
         long unsyncedWrites = log.unsyncedCount();
         long survivingWrites = policy.survivingWrites(unsyncedWrites, randomBits);
-        boolean torn = policy == UnsyncedWritePolicy.TORN && log.keepsUnsyncedEntry(survivingWrites);
-        long lostEntries = unsyncedWrites > 0 ? log.loseUnsynced(survivingWrites) : 0;
+        boolean torn = policy == UnsyncedWritePolicy.TORN && log.survivingWritesIncludeEntry(survivingWrites);
+        long lostEntries = unsyncedWrites > 0 ? log.discardUnsyncedWrites(survivingWrites) : 0;
         syncTimer.set(now, SyncSchedule.NONE);
-        clearCorruptionAfterLog();
+        clearCorruptionBeyondLastIndex();
         if (torn) {
-            ensureCorruption().markUnreadable(log.last());
+            getOrCreateLatentCorruption().markUnreadable(log.last());
         }
         if (latentCorruption != null && policy != UnsyncedWritePolicy.KEEP) {
             latentCorruption.logShortened |= lostEntries > 0;
@@ -328,7 +328,7 @@ public final class RaftStorage implements RaftLog.Owner {
     }
 
     /** Clears the corruption of entries beyond the end of the log, which will be rewritten. */
-    private void clearCorruptionAfterLog() {
+    private void clearCorruptionBeyondLastIndex() {
         if (latentCorruption != null) {
             latentCorruption.truncateAfter(log.last());
         }
@@ -337,7 +337,7 @@ public final class RaftStorage implements RaftLog.Owner {
     // ---- fault injection; the node must be stopped unless a method says otherwise
 
     /** Drops the log entries after {@code index}, as if they had never reached the disk. */
-    public void loseAfter(long index) {
+    public void loseEntriesAfter(long index) {
         if (index < log.last()) {
             log.truncateAfter(index);
         }
@@ -358,7 +358,7 @@ public final class RaftStorage implements RaftLog.Owner {
     public boolean corruptLog(FileCorruption corruption, DoubleSupplier random) {
         boolean[] damaged = {false};
         corruption.apply(new LogFile(log), random, (index, position) -> {
-            ensureCorruption().markUnreadable(index);
+            getOrCreateLatentCorruption().markUnreadable(index);
             damaged[0] = true;
         });
         return damaged[0];
@@ -366,12 +366,12 @@ public final class RaftStorage implements RaftLog.Owner {
 
     /** Corrupts the term and vote file. */
     public void corruptTermVote(FileCorruption corruption, DoubleSupplier random) {
-        ensureCorruption().corruptTermVote = new TermVoteFile(term, vote).corrupt(corruption, random);
+        getOrCreateLatentCorruption().corruptTermVote = new TermVoteFile(term, vote).corrupt(corruption, random);
     }
 
     /** Corrupts the peer file. */
     public void corruptPeers(FileCorruption corruption, DoubleSupplier random) {
-        ensureCorruption().corruptPeers = new PeerFile(peers, clusterSize).corrupt(corruption, random);
+        getOrCreateLatentCorruption().corruptPeers = new PeerFile(peers, clusterSize).corrupt(corruption, random);
     }
 
     /**
@@ -394,10 +394,10 @@ public final class RaftStorage implements RaftLog.Owner {
             case LOG -> {
                 syncIfDue(now);
                 // // The textbook profile can detect the lost writes only if a LatentCorruption exists to record them.
-                ensureCorruption();
+                getOrCreateLatentCorruption();
                 syncTimer.loseNext(count);
             }
-            case VOTE -> ensureCorruption().lostVoteSyncs += count;
+            case VOTE -> getOrCreateLatentCorruption().lostVoteSyncs += count;
             case SNAPSHOT -> throw new IllegalArgumentException("lost syncs of snapshots are not simulated");
         }
     }
@@ -419,7 +419,7 @@ public final class RaftStorage implements RaftLog.Owner {
         return latentCorruption == null && writeFaults == null && isIntact();
     }
 
-    private LatentCorruption ensureCorruption() {
+    private LatentCorruption getOrCreateLatentCorruption() {
         LatentCorruption result = latentCorruption == null ? new LatentCorruption() : latentCorruption;
         latentCorruption = result;
         return result;
@@ -429,7 +429,7 @@ public final class RaftStorage implements RaftLog.Owner {
      * Discards the log and snapshot after corruption and records that the log was lost. The term, vote and peer set are
      * kept.
      */
-    public void discard() {
+    public void discardCorruptLogAndSnapshot() {
         loseLogAndSnapshot();
         logLost = true;
     }

@@ -25,7 +25,7 @@ import wavetank.core.kernel.WallClock;
 public final class AdvisoryPublisher {
 
     /** Key that separates advisory ids from the other ids drawn from the same random stream. */
-    private static final int ID_DRAW_KEY = 7;
+    private static final int ID_RANDOM_KEY = 7;
 
     private final ServerSpec spec;
     private final ServerRuntime runtime;
@@ -114,9 +114,9 @@ public final class AdvisoryPublisher {
     }
 
     public void domainLeaderElected(String leader, Supplier<List<PeerInfo>> replicas) {
-        Advisory.DomainLeaderElected subjectProbe =
+        Advisory.DomainLeaderElected advisoryWithoutReplicas =
                 new Advisory.DomainLeaderElected(leader, List.of(), spec.cluster(), spec.domain());
-        if (runtime.hasInterest(AccountConfig.SYSTEM_ACCOUNT, subjectProbe.subject())) {
+        if (runtime.hasInterest(AccountConfig.SYSTEM_ACCOUNT, advisoryWithoutReplicas.subject())) {
             publish(
                     AccountConfig.SYSTEM_ACCOUNT,
                     new Advisory.DomainLeaderElected(leader, replicas.get(), spec.cluster(), spec.domain()));
@@ -234,6 +234,6 @@ public final class AdvisoryPublisher {
 
     private String idPart(int length, int partIndex) {
         return NameHash.fromRandomBits(
-                random.bits(RandomStream.IDS, spec.index(), idCounter, ID_DRAW_KEY + partIndex), length);
+                random.bits(RandomStream.IDS, spec.index(), idCounter, ID_RANDOM_KEY + partIndex), length);
     }
 }

@@ -13,10 +13,10 @@ import wavetank.core.api.monitor.JetStreamUsage;
 /** One server's table of the servers that it knows, including itself (NATS {@code nodeToInfo}). */
 public final class NodeRegistry {
     /** A server that has not reported for this long is marked offline (NATS {@code orphMax}). */
-    static final long ORPHAN_AFTER = 150 * SECOND;
+    static final long OFFLINE_AFTER = 150 * SECOND;
 
     /** Interval of the check for servers that have stopped reporting (NATS {@code chkOrph}). */
-    public static final long SWEEP_PERIOD = 90 * SECOND;
+    public static final long OFFLINE_CHECK_INTERVAL = 90 * SECOND;
 
     private final ServerDirectory directory;
     private @Nullable NodeInfo[] nodes;
@@ -94,14 +94,14 @@ public final class NodeRegistry {
         }
     }
 
-    /** Marks as offline every server that has not reported for longer than {@link #ORPHAN_AFTER}. */
-    public void markOrphansOffline(int self, long now) {
+    /** Marks as offline every server that has not reported for longer than {@link #OFFLINE_AFTER}. */
+    public void markUnresponsiveServersOffline(int self, long now) {
         for (NodeInfo node : nodes.clone()) {
-            if (node != null && node.peer() != self && now - node.lastSeenAt() > ORPHAN_AFTER) {
+            if (node != null && node.peer() != self && now - node.lastSeenAt() > OFFLINE_AFTER) {
                 markOffline(node.peer());
             }
         }
-        lastReportById.values().removeIf(lastSeenAt -> now - lastSeenAt > ORPHAN_AFTER);
+        lastReportById.values().removeIf(lastSeenAt -> now - lastSeenAt > OFFLINE_AFTER);
     }
 
     /** Returns whether a server is marked offline or unknown. */

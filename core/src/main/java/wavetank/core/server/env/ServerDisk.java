@@ -53,7 +53,7 @@ public final class ServerDisk {
         private @Nullable StreamConfig corruptedConfig;
 
         /** Whether a power failure has lost messages. */
-        private boolean truncated;
+        private boolean lostMessagesInPowerFailure;
 
         private final Storage storage;
         private AssetIdentity identity;
@@ -145,7 +145,7 @@ public final class ServerDisk {
          */
         private void rewindConsumers(String stream, Consumer<String> warnings) {
             consumers.forEach((name, files) -> {
-                long delivered = files.state.deliveredStream();
+                long delivered = files.state.deliveredStreamSeq();
                 if (files.isUnreplicated && delivered > store.lastSeq()) {
                     warnings.accept("JetStream consumer '" + stream + " > " + name + "' delivered sequence " + delivered
                             + " past last stream sequence of " + store.lastSeq());
@@ -329,7 +329,7 @@ public final class ServerDisk {
      * Returns the groups of the memory-based streams and unreplicated consumers, whose data is lost when the process
      * exits.
      */
-    public List<String> groupsInMemory() {
+    public List<String> groupsWithMemoryStorage() {
         List<String> groupNames = new ArrayList<>();
         for (StreamFiles files : streams.sorted()) {
             if (files.storage == Storage.MEMORY) {
@@ -373,8 +373,8 @@ public final class ServerDisk {
     public List<String> powerOff(UnsyncedWritePolicy policy, boolean syncAlways, LongUnaryOperator random) {
         List<String> affectedGroups = new ArrayList<>();
         for (StreamFiles files : streams.sorted()) {
-            files.truncated = files.store.powerOff(policy, random.applyAsLong(files.storeNumber));
-            if (files.truncated) {
+            files.lostMessagesInPowerFailure = files.store.powerOff(policy, random.applyAsLong(files.storeNumber));
+            if (files.lostMessagesInPowerFailure) {
                 affectedGroups.add(files.identity.group());
             }
             if (!syncAlways && policy != UnsyncedWritePolicy.KEEP) {
@@ -446,7 +446,7 @@ public final class ServerDisk {
     }
 
     /** Totals of the stored data over all accounts. */
-    public record DiskSummary(int streams, int consumers, long messages, long bytesByAccount) {
+    public record DiskSummary(int streams, int consumers, long messages, long bytes) {
         public static final DiskSummary EMPTY = new DiskSummary(0, 0, 0, 0);
     }
 
@@ -513,8 +513,9 @@ public final class ServerDisk {
                 warnings.accept("Stream metafile of '" + files.name + "': checksums do not match");
             }
             files.recoverConsumers(discardCorrupt, files.name, warnings);
-            boolean corrupted = files.blockCorruption.recover(files.store, files.hasValidIndex) > 0 || files.truncated;
-            files.truncated = false;
+            boolean corrupted = files.blockCorruption.recover(files.store, files.hasValidIndex) > 0
+                    || files.lostMessagesInPowerFailure;
+            files.lostMessagesInPowerFailure = false;
             if (corrupted && discardCorrupt && files.store.config().numReplicas() > 1) {
                 files.store = new StreamStore(files.store.config());
                 makePersistent(files, clock);

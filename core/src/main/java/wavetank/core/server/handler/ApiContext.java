@@ -30,10 +30,10 @@ import wavetank.core.server.replica.ReplicaRegistry;
 public final class ApiContext {
 
     /** Delay of an error response, in virtual µs. It lets a server with more recent state respond first. */
-    static final long DELAYED_RESPONSE_WAIT = 500 * MILLISECOND;
+    static final long ERROR_RESPONSE_DELAY = 500 * MILLISECOND;
 
     /** Time that a new Raft node has to find a leader before its group is reported as leaderless. */
-    private static final long LEADERLESS_GRACE = 10 * SECOND;
+    private static final long LEADERLESS_GRACE_PERIOD = 10 * SECOND;
 
     final ServerServices server;
     final ServerSpec spec;
@@ -44,7 +44,7 @@ public final class ApiContext {
     final ReplicaRegistry replicas;
     final MetaGroup meta;
     final ClusterView clusterView;
-    final AssetInfoFactory infos;
+    final AssetInfoFactory assetInfoFactory;
 
     /** Virtual time (µs) at which the server process started. */
     private final long startedAt;
@@ -54,7 +54,7 @@ public final class ApiContext {
             ReplicaRegistry replicas,
             MetaGroup meta,
             ClusterView clusterView,
-            AssetInfoFactory infos) {
+            AssetInfoFactory assetInfoFactory) {
         this.server = server;
         this.spec = server.spec();
         this.env = server.env();
@@ -64,7 +64,7 @@ public final class ApiContext {
         this.replicas = replicas;
         this.meta = meta;
         this.clusterView = clusterView;
-        this.infos = infos;
+        this.assetInfoFactory = assetInfoFactory;
         this.startedAt = env.now();
     }
 
@@ -81,12 +81,12 @@ public final class ApiContext {
     }
 
     /**
-     * Sends an error response after {@link #DELAYED_RESPONSE_WAIT}.
+     * Sends an error response after {@link #ERROR_RESPONSE_DELAY}.
      *
      * @param member a Raft member, or null; the response is not sent if the member has been closed by then
      */
     void failLater(ApiCall call, String type, ApiError error, @Nullable Page page, @Nullable RaftMember member) {
-        env.scheduler().schedule(DELAYED_RESPONSE_WAIT, () -> {
+        env.scheduler().schedule(ERROR_RESPONSE_DELAY, () -> {
             if (member == null || member.view().role() != Role.CLOSED) {
                 fail(call, type, error, page);
             }
@@ -179,8 +179,8 @@ public final class ApiContext {
         }
 
         long now = env.now();
-        boolean gracePeriodOver = now - group.startedAt() > LEADERLESS_GRACE;
-        return gracePeriodOver || (group.hadLeader() && now - startedAt > LEADERLESS_GRACE);
+        boolean gracePeriodOver = now - group.startedAt() > LEADERLESS_GRACE_PERIOD;
+        return gracePeriodOver || (group.hadLeader() && now - startedAt > LEADERLESS_GRACE_PERIOD);
     }
 
     /**
@@ -191,6 +191,6 @@ public final class ApiContext {
         return member != null
                 && !member.view().hadLeader()
                 && group.preferred() == spec.index()
-                && env.now() - member.view().startedAt() < LEADERLESS_GRACE;
+                && env.now() - member.view().startedAt() < LEADERLESS_GRACE_PERIOD;
     }
 }

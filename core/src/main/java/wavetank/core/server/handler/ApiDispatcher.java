@@ -29,10 +29,10 @@ public final class ApiDispatcher {
     private final ApiContext api;
     private final StreamApi streams;
     private final ConsumerApi consumers;
-    private final ConsumerControlApi controls;
+    private final ConsumerControlApi consumerControlApi;
     private final SystemApi system;
     private final ConnectionEvents connections;
-    private final OperatorApi operators;
+    private final OperatorApi operatorApi;
     private final StandaloneFilter standalone;
     private final BackupApi backups;
     private final RestoreApi restores;
@@ -52,10 +52,10 @@ public final class ApiDispatcher {
         this.api = api;
         this.streams = new StreamApi(api, planner, membership, gatherer);
         this.consumers = new ConsumerApi(api, gatherer, streams);
-        this.controls = new ConsumerControlApi(api);
+        this.consumerControlApi = new ConsumerControlApi(api);
         this.system = new SystemApi(api, membership, reporter, monitor);
         this.connections = connections;
-        this.operators = new OperatorApi(api, planner);
+        this.operatorApi = new OperatorApi(api, planner);
         this.standalone = new StandaloneFilter(api);
         this.backups = new BackupApi(api);
         this.restores = new RestoreApi(api, planner);
@@ -111,9 +111,9 @@ public final class ApiDispatcher {
         int dot = suffix.lastIndexOf('.');
         String account = suffix.substring(0, Math.max(0, dot));
         if (suffix.endsWith("." + CONNECTIONS)) {
-            connections.respond(call.reply(), account);
+            connections.respondWithConnectionCount(call.reply(), account);
         } else {
-            system.accountService(call, account);
+            system.handleAccountRequest(call, account);
         }
     }
 
@@ -137,7 +137,7 @@ public final class ApiDispatcher {
         } else if (suffix.equals("SERVER.REMOVE")) {
             system.removeServer(call);
         } else if (suffix.startsWith("ACCOUNT.")) {
-            operators.handle(call, stripPrefix(suffix, "ACCOUNT."));
+            operatorApi.handle(call, stripPrefix(suffix, "ACCOUNT."));
         } else if (suffix.equals("INFO")) {
             system.accountInfo(call);
         } else if (call.system()) {
@@ -200,15 +200,15 @@ public final class ApiDispatcher {
         }
     }
 
-    private void onConsumer(ApiCall call, String verb, String stream, String consumer) {
-        switch (verb) {
-            case "MSG.NEXT" -> consumers.next(call, stream, consumer);
+    private void onConsumer(ApiCall call, String operation, String stream, String consumer) {
+        switch (operation) {
+            case "MSG.NEXT" -> consumers.pullMessages(call, stream, consumer);
             case "DURABLE.CREATE" -> consumers.create(call, new ConsumerCreateSubject(true, stream, consumer, ""));
             case "DELETE" -> consumers.delete(call, stream, consumer);
             case "INFO" -> consumers.info(call, stream, consumer);
-            case "PAUSE" -> controls.pause(call, stream, consumer);
-            case "UNPIN" -> controls.unpin(call, stream, consumer);
-            case "RESET" -> controls.reset(call, stream, consumer);
+            case "PAUSE" -> consumerControlApi.pause(call, stream, consumer);
+            case "UNPIN" -> consumerControlApi.unpin(call, stream, consumer);
+            case "RESET" -> consumerControlApi.reset(call, stream, consumer);
             case "LEADER.STEPDOWN" -> consumers.stepDown(call, stream, consumer);
             default -> {}
         }

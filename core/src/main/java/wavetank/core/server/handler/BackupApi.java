@@ -88,7 +88,7 @@ final class BackupApi {
         String account = hosted.assignment().account();
         String stream = hosted.assignment().name();
         Instant start = now();
-        StreamState state = api.infos.backupState(hosted);
+        StreamState state = api.assetInfoFactory.backupState(hosted);
         Iterator<byte[]> chunks = api.runtime
                 .backupFormat()
                 .write(buildBackup(hosted, !request.withoutConsumers()), api.env.clock(), api.env.now());

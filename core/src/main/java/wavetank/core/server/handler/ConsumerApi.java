@@ -202,7 +202,7 @@ final class ConsumerApi {
         for (ConsumerAssignment consumer : page.slice(assignments)) {
             if (api.nodes.areAllOffline(consumer.group().peerSet())) {
                 missingNames.add(consumer.name());
-                infos.add(api.infos.offlineConsumer(consumer));
+                infos.add(api.assetInfoFactory.offlineConsumerInfo(consumer));
             } else {
                 onlineNames.add(consumer.name());
             }
@@ -249,15 +249,15 @@ final class ConsumerApi {
             api.fail(call, type, ApiErrors.NOT_AVAILABLE);
         } else if (hosted != null && hosted.node().isLeader()) {
             if (requestError == null) {
-                hosted.node().sweepPulls();
-                api.respond(call, new ApiResponse.Consumer(type, api.infos.consumer(hosted, true)));
+                hosted.node().removeStalePullRequests();
+                api.respond(call, new ApiResponse.Consumer(type, api.assetInfoFactory.consumer(hosted, true)));
             } else {
                 api.fail(call, type, requestError);
             }
         } else if (api.meta.isLeaderless()) {
             api.failLater(call, type, ApiErrors.NOT_AVAILABLE, null, member);
         } else if (hosted != null && api.isPreferredLeaderOfNewGroup(assignment.group(), member)) {
-            api.respond(call, new ApiResponse.Consumer(type, api.infos.consumer(hosted, true)));
+            api.respond(call, new ApiResponse.Consumer(type, api.assetInfoFactory.consumer(hosted, true)));
         }
     }
 
@@ -270,7 +270,7 @@ final class ConsumerApi {
         if (assignment.group().isSoleMember(api.spec.index())) {
             api.fail(call, type, ApiErrors.CONSUMER_NOT_FOUND);
         } else if (assignment.group().preferred() == api.spec.index()) {
-            api.respond(call, new ApiResponse.Consumer(type, api.infos.failedConsumer(assignment)));
+            api.respond(call, new ApiResponse.Consumer(type, api.assetInfoFactory.failedConsumerInfo(assignment)));
         }
     }
 
@@ -332,7 +332,7 @@ final class ConsumerApi {
     }
 
     /** Handles a pull request. Only the consumer leader subscribes to pull requests. */
-    void next(ApiCall call, String stream, String consumer) {
+    void pullMessages(ApiCall call, String stream, String consumer) {
         HostedConsumer hosted = api.replicas.consumer(call.client().account(), stream, consumer);
         if (hosted == null || !hosted.node().isLeader()) {
             return;
@@ -343,7 +343,8 @@ final class ConsumerApi {
             hosted.node().rejectPull(call.reply(), 400, "Bad Request - " + malformed.error());
         } else {
             hosted.node()
-                    .onNext(call.request() instanceof ApiRequest.Next next ? next : ApiRequest.Next.ONE, call.reply());
+                    .onPullRequest(
+                            call.request() instanceof ApiRequest.Next next ? next : ApiRequest.Next.ONE, call.reply());
         }
     }
 }

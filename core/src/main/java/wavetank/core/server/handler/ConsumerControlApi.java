@@ -42,7 +42,7 @@ final class ConsumerControlApi {
         if (!api.meta.isLeader()) {
             return;
         }
-        ApiError error = pauseError(call, stream, consumer);
+        ApiError error = validatePauseRequest(call, stream, consumer);
         ConsumerAssignment assignment = api.meta.state().consumer(call.client().account(), stream, consumer);
         if (error != null || assignment == null) {
             api.fail(call, type, error == null ? ApiErrors.CONSUMER_NOT_FOUND : error);
@@ -56,7 +56,7 @@ final class ConsumerControlApi {
                 call, new ApiResponse.ConsumerPause(until, now.isBefore(until) ? ApiTime.nanosBetween(now, until) : 0));
     }
 
-    private @Nullable ApiError pauseError(ApiCall call, String stream, String consumer) {
+    private @Nullable ApiError validatePauseRequest(ApiCall call, String stream, String consumer) {
         String account = call.client().account();
         ApiError levelError = api.apiLevelError(call);
         if (levelError != null) {
@@ -93,7 +93,7 @@ final class ConsumerControlApi {
     void unpin(ApiCall call, String stream, String consumer) {
         String type = "consumer_unpin_response";
         String account = call.client().account();
-        ApiError error = unpinError(call);
+        ApiError error = validateUnpinRequest(call);
         if (error != null && !api.spec.isClustered()) {
             api.fail(call, type, error); // a standalone server validates the request before it looks up the consumer
             return;
@@ -120,7 +120,7 @@ final class ConsumerControlApi {
         return call.request() instanceof ApiRequest.Unpin unpin ? unpin.group() : "";
     }
 
-    private @Nullable ApiError unpinError(ApiCall call) {
+    private @Nullable ApiError validateUnpinRequest(ApiCall call) {
         ApiError error = api.requestError(call);
         if (error != null) {
             return error;

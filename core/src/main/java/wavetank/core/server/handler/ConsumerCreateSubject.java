@@ -37,7 +37,7 @@ record ConsumerCreateSubject(boolean isDurable, String stream, String consumer, 
         if (name.contains("/") || name.contains("\\")) {
             return ApiResult.failed(ApiErrors.CONSUMER_NAME_CONTAINS_PATH_SEPARATORS);
         }
-        ApiError error = durableError(config);
+        ApiError error = validateDurableName(config);
         if (error != null) {
             return ApiResult.failed(error);
         }
@@ -52,7 +52,7 @@ record ConsumerCreateSubject(boolean isDurable, String stream, String consumer, 
                 new ApiRequest.ConsumerCreate(stream, named.build(), request.action(), request.pedantic()));
     }
 
-    private @Nullable ApiError durableError(ConsumerConfig config) {
+    private @Nullable ApiError validateDurableName(ConsumerConfig config) {
         if (isDurable && !config.isDurable()) {
             return ApiErrors.CONSUMER_DURABLE_NAME_NOT_SET;
         }

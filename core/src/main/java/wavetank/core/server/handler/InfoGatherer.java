@@ -116,14 +116,14 @@ public final class InfoGatherer {
             if (query.parentStream().isEmpty()) {
                 HostedStream hosted = api.replicas.stream(query.account(), name);
                 if (hosted != null && hosted.node().isLeader()) {
-                    streams.add(api.infos.forList(hosted));
+                    streams.add(api.assetInfoFactory.forList(hosted));
                 } else if (hosted != null && api.isGroupLeaderless(hosted.node().memberOrNull())) {
                     leaderless.add(hosted);
                 }
             } else {
                 HostedConsumer hosted = api.replicas.consumer(query.account(), query.parentStream(), name);
                 if (hosted != null && hosted.node().isLeader()) {
-                    consumers.add(api.infos.consumer(hosted, false));
+                    consumers.add(api.assetInfoFactory.consumer(hosted, false));
                 }
             }
         }
@@ -133,7 +133,7 @@ public final class InfoGatherer {
         if (!leaderless.isEmpty()) {
             api.env
                     .scheduler()
-                    .schedule(ApiContext.DELAYED_RESPONSE_WAIT, () -> respondForLeaderless(query, leaderless, sink));
+                    .schedule(ApiContext.ERROR_RESPONSE_DELAY, () -> respondForLeaderless(query, leaderless, sink));
         }
     }
 
@@ -143,7 +143,7 @@ public final class InfoGatherer {
             Consumer<SystemMessage.InfoResponse> sink) {
         List<StreamInfo> streams = new ArrayList<>();
         for (HostedStream stream : leaderlessStreams) {
-            streams.add(api.infos.forList(stream));
+            streams.add(api.assetInfoFactory.forList(stream));
         }
         sink.accept(new SystemMessage.InfoResponse(query.id(), streams, List.of()));
     }

@@ -49,7 +49,7 @@ final class OperatorApi {
             if (tokens[1].equals("MOVE")) {
                 move(call, tokens[2], tokens[3]);
             } else if (tokens[1].equals("CANCEL_MOVE")) {
-                cancel(call, tokens[2], tokens[3]);
+                cancelMove(call, tokens[2], tokens[3]);
             }
         }
     }
@@ -91,7 +91,7 @@ final class OperatorApi {
         }
     }
 
-    private void cancel(ApiCall call, String account, String stream) {
+    private void cancelMove(ApiCall call, String account, String stream) {
         String type = "stream_update_response";
         ApiError levelError = api.apiLevelError(call);
         if (levelError != null) {

@@ -60,7 +60,7 @@ final class StreamApi {
             return;
         }
         StreamConfig config = request.config();
-        ApiError error = nameError(name, config);
+        ApiError error = validateStreamName(name, config);
         if (error == null && config.sealed()) {
             error = ApiErrors.streamInvalidConfig("stream configuration for create can not be sealed");
         }
@@ -81,7 +81,7 @@ final class StreamApi {
                         call.reply().withoutAuditBody()));
     }
 
-    private static @Nullable ApiError nameError(String name, StreamConfig config) {
+    private static @Nullable ApiError validateStreamName(String name, StreamConfig config) {
         if (!name.equals(config.name())) {
             return ApiErrors.STREAM_MISMATCH;
         }
@@ -201,7 +201,7 @@ final class StreamApi {
         List<String> missingNames = new ArrayList<>();
         for (StreamAssignment stream : responsePage.slice(assignments)) {
             if (api.nodes.areAllOffline(stream.group().peerSet())) {
-                infos.put(stream.name(), api.infos.offlineStream(stream));
+                infos.put(stream.name(), api.assetInfoFactory.offlineStreamInfo(stream));
                 missingNames.add(stream.name());
             } else {
                 onlineNames.add(stream.name());
@@ -303,7 +303,7 @@ final class StreamApi {
         ApiRequest.StreamDetails details = call.request() instanceof ApiRequest.StreamDetails requested
                 ? requested
                 : new ApiRequest.StreamDetails(0, false, "");
-        StreamInfo info = api.infos.forInfoRequest(hosted, details, call.client());
+        StreamInfo info = api.assetInfoFactory.forInfoRequest(hosted, details, call.client());
         int subjectCount = info.state().subjects().size();
         Page page = subjectCount == 0
                 ? Page.NONE

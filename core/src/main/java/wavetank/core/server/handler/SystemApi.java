@@ -87,18 +87,18 @@ final class SystemApi {
     }
 
     /** Handles {@code $SYS.REQ.ACCOUNT.<account>.<service>}. The account {@code PING} selects all accounts. */
-    void accountService(ApiCall call, String account) {
+    void handleAccountRequest(ApiCall call, String account) {
         if (rejectIfMalformed(call)) {
             return;
         }
         if (call.request() instanceof ApiRequest.Jsz jsz && matchesFilter(jsz.filter())) {
             respond(call, monitor.accountJsz(account, jsz.options()), true);
         } else if (call.request() instanceof ApiRequest.Monitor request && matchesFilter(request.filter())) {
-            accountService(call, account, request.options());
+            handleAccountRequest(call, account, request.options());
         }
     }
 
-    private void accountService(ApiCall call, String account, MonitorOptions options) {
+    private void handleAccountRequest(ApiCall call, String account, MonitorOptions options) {
         if (options instanceof MonitorOptions.AccountInfo) {
             respond(call, monitor.accountInfo(account), true);
         } else if (options instanceof MonitorOptions.Connz connz) {
@@ -202,7 +202,7 @@ final class SystemApi {
         if (!call.system() || meta == null || !api.meta.isLeader()) {
             return;
         }
-        ApiError error = removalError(call);
+        ApiError error = validateRemovalRequest(call);
         if (error != null) {
             api.fail(call, type, error);
             return;
@@ -221,7 +221,7 @@ final class SystemApi {
         }
     }
 
-    private @Nullable ApiError removalError(ApiCall call) {
+    private @Nullable ApiError validateRemovalRequest(ApiCall call) {
         ApiError levelError = api.apiLevelError(call);
         ApiError requestError = levelError == null ? api.malformedError(call) : levelError;
         if (requestError != null) {

@@ -21,7 +21,7 @@ import wavetank.core.server.replica.AssignmentFailureListener;
  */
 public final class AssignmentFailureHandler implements AssignmentFailureListener {
     /** A stream older than this is not removed when one member fails to create it. */
-    private static final long REJECTION_WINDOW_MILLIS = 5_000;
+    private static final long MAX_STREAM_AGE_FOR_REMOVAL_MILLIS = 5_000;
 
     private final ServerServices server;
     private final MetaGroup meta;
@@ -72,7 +72,8 @@ public final class AssignmentFailureHandler implements AssignmentFailureListener
             return;
         }
         Instant now = server.env().clock().at(server.env().now());
-        if (!failed.update() && Duration.between(stream.created(), now).toMillis() < REJECTION_WINDOW_MILLIS) {
+        if (!failed.update()
+                && Duration.between(stream.created(), now).toMillis() < MAX_STREAM_AGE_FOR_REMOVAL_MILLIS) {
             server.log(
                     LogLevel.WARN,
                     "Stream assignment for '" + failed.account() + " > " + failed.stream()
@@ -82,8 +83,8 @@ public final class AssignmentFailureHandler implements AssignmentFailureListener
         respond("stream", failed);
     }
 
-    private void respond(String asset, SystemMessage.AssignmentFailed failed) {
-        String type = asset + (failed.update() ? "_update_response" : "_create_response");
+    private void respond(String assetType, SystemMessage.AssignmentFailed failed) {
+        String type = assetType + (failed.update() ? "_update_response" : "_create_response");
         server.responder()
                 .respond(failed.account(), failed.reply(), new ApiResponse.Failed(type, failed.error(), null));
     }

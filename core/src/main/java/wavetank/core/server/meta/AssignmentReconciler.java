@@ -46,7 +46,7 @@ final class AssignmentReconciler {
         }
         for (StreamAssignment stream : state.streams()) {
             if (stream.group().hasReplicaOn(self)) {
-                streamManager.assign(stream.withGroup(asRecovered(stream.group())), false, true);
+                streamManager.assign(stream.withGroup(withoutInitialSettings(stream.group())), false, true);
                 HostedStream hosted = replicas.stream(stream.account(), stream.name());
                 if (hosted != null) {
                     reconcileConsumers(hosted, stream);
@@ -69,13 +69,13 @@ final class AssignmentReconciler {
         }
         for (ConsumerAssignment consumer : state.consumers(stream.account(), stream.name())) {
             if (consumer.group().hasReplicaOn(self)) {
-                streamManager.consumers().assign(consumer.withGroup(asRecovered(consumer.group())), true);
+                streamManager.consumers().assign(consumer.withGroup(withoutInitialSettings(consumer.group())), true);
             }
         }
     }
 
     /** Clears the preferred leader and the scale-up flag, which apply only to the original assignment. */
-    private static GroupAssignment asRecovered(GroupAssignment group) {
+    private static GroupAssignment withoutInitialSettings(GroupAssignment group) {
         return group.withPreferred(RaftView.NO_PEER).withScaleUp(false);
     }
 

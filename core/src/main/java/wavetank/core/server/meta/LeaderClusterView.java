@@ -120,8 +120,8 @@ public final class LeaderClusterView implements ClusterView {
 
     private ServerView view(int peer, Storage storage) {
         NodeInfo node = nodes.get(peer);
-        int replicatedStreamCount = applied().replicatedStreamsOn(peer);
-        int streamCount = applied().streamsOn(peer);
+        int replicatedStreamCount = applied().replicatedStreamCountOn(peer);
+        int streamCount = applied().streamCountOn(peer);
         if (node == null) {
             return new ServerView(
                     peer, nodes.nameOf(peer), "", List.of(), false, true, 0, 0, replicatedStreamCount, streamCount);
@@ -153,7 +153,7 @@ public final class LeaderClusterView implements ClusterView {
 
     @Override
     public long reservableBytes(Storage storage) {
-        return spec.maxBytes(storage) - replicas.reserved(storage);
+        return spec.maxBytes(storage) - replicas.reservedBytes(storage);
     }
 
     @Override

@@ -54,7 +54,7 @@ public final class MetaController implements StateMachine {
     private final AssignmentFailureHandler failures;
     private final ReplicaRegistry replicas;
     private final StreamManager streamManager;
-    private final ClusterInfoFactory clusterInfos;
+    private final ClusterInfoFactory clusterInfoFactory;
     private final MetaSnapshotter snapshots;
     private final AssignmentReconciler reconciler;
 
@@ -66,7 +66,7 @@ public final class MetaController implements StateMachine {
             AssignmentFailureHandler failures,
             ReplicaRegistry replicas,
             StreamManager streamManager,
-            ClusterInfoFactory clusterInfos) {
+            ClusterInfoFactory clusterInfoFactory) {
         this.server = server;
         this.meta = meta;
         this.state = meta.state();
@@ -75,7 +75,7 @@ public final class MetaController implements StateMachine {
         this.failures = failures;
         this.replicas = replicas;
         this.streamManager = streamManager;
-        this.clusterInfos = clusterInfos;
+        this.clusterInfoFactory = clusterInfoFactory;
         this.snapshots = new MetaSnapshotter(server.env(), server.spec(), meta);
         this.reconciler = new AssignmentReconciler(server, state, replicas, streamManager);
     }
@@ -303,7 +303,7 @@ public final class MetaController implements StateMachine {
     public void onRecovered(long now) {
         finishRecovery();
         snapshots.snapshot(true);
-        server.env().scheduler().schedule(ORPHAN_CHECK_AFTER, this::checkOrphans);
+        server.env().scheduler().schedule(ORPHAN_CHECK_AFTER, this::removeOrphanedFilesIfHealthy);
     }
 
     @Override
@@ -326,7 +326,7 @@ public final class MetaController implements StateMachine {
      * Deletes the files of streams and consumers that are no longer assigned. This is done only if the meta node is
      * healthy, because only then does it know all assignments.
      */
-    private void checkOrphans() {
+    private void removeOrphanedFilesIfHealthy() {
         RaftMember member = meta.memberOrNull();
         if (member != null
                 && !meta.isLeaderless()
@@ -345,7 +345,7 @@ public final class MetaController implements StateMachine {
             server.log(LogLevel.INFO, "Self is new JetStream cluster metadata leader");
             RaftView view = meta.member().view();
             server.advisories()
-                    .domainLeaderElected(server.directory().id(server.self()), () -> clusterInfos.members(view));
+                    .domainLeaderElected(server.directory().id(server.self()), () -> clusterInfoFactory.members(view));
             server.runtime().broadcast(new SystemMessage.StatszPing());
             snapshots.snapshot(false);
         } else {

@@ -25,7 +25,7 @@ public final class MetaGroup implements MetaProposer {
     public static final String NAME = "_meta_";
 
     /** Time that a new meta node has to find a leader before it is reported as leaderless. */
-    private static final long LEADERLESS_GRACE = 10 * SECOND;
+    private static final long LEADERLESS_GRACE_PERIOD = 10 * SECOND;
 
     private static final long CATCHUP_POLL_INTERVAL = 100 * MILLISECOND;
 
@@ -72,7 +72,7 @@ public final class MetaGroup implements MetaProposer {
         RaftMember node = member;
         return node != null
                 && node.view().leader() == RaftView.NO_PEER
-                && env.now() - node.view().startedAt() > LEADERLESS_GRACE;
+                && env.now() - node.view().startedAt() > LEADERLESS_GRACE_PERIOD;
     }
 
     @Override

@@ -88,7 +88,7 @@ public final class MetaMembership {
 
     /** Proposes a stream's assignment without {@code peer}, and returns whether a replacement peer was found. */
     public boolean removeFromStream(StreamAssignment stream, int peer) {
-        PeerRemover.Remap remap = remover.remove(stream, peer);
+        PeerRemover.RemovalPlan remap = remover.remove(stream, peer);
         if (!remap.replaced()) {
             server.log(
                     LogLevel.WARN,

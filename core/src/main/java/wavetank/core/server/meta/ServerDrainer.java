@@ -113,14 +113,14 @@ final class ServerDrainer {
     /** Proposes new peers for the server's streams. A stream that cannot be placed now is retried on the next tick. */
     private void moveStreamsOff(int peer) {
         for (StreamAssignment stream : meta.inflight().streamsOn(peer)) {
-            PeerRemover.Remap remap = remover.remove(stream, peer);
+            PeerRemover.RemovalPlan remap = remover.remove(stream, peer);
             if (removesPeer(peer, remap)) {
                 meta.propose(remap.entries());
             }
         }
     }
 
-    private static boolean removesPeer(int peer, PeerRemover.Remap remap) {
+    private static boolean removesPeer(int peer, PeerRemover.RemovalPlan remap) {
         return remap.entries().get(0) instanceof MetaEntry.AssignStream first
                 && !first.assignment().group().isMember(peer);
     }

@@ -80,7 +80,7 @@ public final class ConnectionEvents {
      * Handles {@code $SYS.REQ.ACCOUNT.<account>.CONNS}. Sends no response if the account has no connections here (NATS
      * {@code connsRequest}).
      */
-    public void respond(Inbox reply, String account) {
+    public void respondWithConnectionCount(Inbox reply, String account) {
         MonitorData.AccountStat stat = accounts.accountStat(account);
         if (stat.connections() > 0) {
             Advisory advisory = new Advisory.AccountConnections(reply.subject(), reporter.nextServerInfo(), stat);

@@ -30,7 +30,7 @@ final class HealthzHandler {
     private static final int UNAVAILABLE = 503;
 
     /** Time that a consumer may take to start after it is assigned. */
-    private static final Duration CONSUMER_GRACE = Duration.ofSeconds(5);
+    private static final Duration CONSUMER_START_GRACE_PERIOD = Duration.ofSeconds(5);
 
     private final ServerStatus status;
 
@@ -240,7 +240,7 @@ final class HealthzHandler {
                 return "consumer assignment error: " + formatCreationError(creationError);
             }
             Duration age = Duration.between(consumer.created(), status.wallTime());
-            return age.compareTo(CONSUMER_GRACE) < 0 ? null : "consumer not found";
+            return age.compareTo(CONSUMER_START_GRACE_PERIOD) < 0 ? null : "consumer not found";
         }
         int configuredReplicas = hostedConsumer.node().config().numReplicas();
         if ((configuredReplicas == 0 ? stream.config().numReplicas() : configuredReplicas) <= 1) {

@@ -28,22 +28,22 @@ public final class MonitorService {
 
     private final ServerStatus status;
     private final ServerReporter reporter;
-    private final HealthzHandler health;
-    private final RaftzHandler raft;
-    private final VarzHandler variables;
-    private final ConnzHandler connections;
+    private final HealthzHandler healthzHandler;
+    private final RaftzHandler raftzHandler;
+    private final VarzHandler varzHandler;
+    private final ConnzHandler connzHandler;
     private final RouteGatewayHandler routesAndGateways;
-    private final AccountzHandler accounts;
+    private final AccountzHandler accountzHandler;
 
     public MonitorService(ServerStatus status, ServerReporter reporter) {
         this.status = status;
         this.reporter = reporter;
-        this.health = new HealthzHandler(status);
-        this.raft = new RaftzHandler(status);
-        this.variables = new VarzHandler(status, reporter);
-        this.connections = new ConnzHandler(status);
+        this.healthzHandler = new HealthzHandler(status);
+        this.raftzHandler = new RaftzHandler(status);
+        this.varzHandler = new VarzHandler(status, reporter);
+        this.connzHandler = new ConnzHandler(status);
         this.routesAndGateways = new RouteGatewayHandler(status);
-        this.accounts = new AccountzHandler(status);
+        this.accountzHandler = new AccountzHandler(status);
     }
 
     /**
@@ -76,23 +76,23 @@ public final class MonitorService {
 
     /** Returns the VARZ data. Unlike a request, this has no side effects on the server. */
     public ServerVariables variables() {
-        return variables.variables();
+        return varzHandler.variables();
     }
 
     /** Queries the endpoint that the type of {@code options} selects. */
     public MonitorResult query(MonitorOptions options) {
         if (options instanceof MonitorOptions.Healthz healthz) {
-            return new MonitorResult.Success(health.check(healthz));
+            return new MonitorResult.Success(healthzHandler.check(healthz));
         }
         if (options instanceof MonitorOptions.Raftz raftz) {
-            return new MonitorResult.Success(raft.groups(raftz));
+            return new MonitorResult.Success(raftzHandler.groups(raftz));
         }
         if (options instanceof MonitorOptions.Varz) {
-            return new MonitorResult.Success(variables.variables());
+            return new MonitorResult.Success(varzHandler.variables());
         }
         if (options instanceof MonitorOptions.Connz connz) {
-            String error = connections.validate(connz);
-            return error == null ? new MonitorResult.Success(connections.connections(connz)) : failed(error);
+            String error = connzHandler.validate(connz);
+            return error == null ? new MonitorResult.Success(connzHandler.connections(connz)) : failed(error);
         }
         if (options instanceof MonitorOptions.Routez) {
             return new MonitorResult.Success(routesAndGateways.routes());
@@ -105,17 +105,18 @@ public final class MonitorService {
 
     private MonitorResult queryOther(MonitorOptions options) {
         if (options instanceof MonitorOptions.Accountz accountz) {
-            AccountReport report =
-                    accountz.account().isEmpty() ? accounts.listAccounts() : accounts.account(accountz.account());
+            AccountReport report = accountz.account().isEmpty()
+                    ? accountzHandler.listAccounts()
+                    : accountzHandler.account(accountz.account());
             return report == null
                     ? failed("Account " + accountz.account() + " does not exist")
                     : new MonitorResult.Success(report);
         }
         if (options instanceof MonitorOptions.Subsz subsz) {
-            return new MonitorResult.Success(accounts.subscriptions(subsz));
+            return new MonitorResult.Success(accountzHandler.subscriptions(subsz));
         }
         if (options instanceof MonitorOptions.Accstatz accstatz) {
-            return new MonitorResult.Success(accounts.stats(accstatz));
+            return new MonitorResult.Success(accountzHandler.stats(accstatz));
         }
         if (options instanceof MonitorOptions.Leafz) {
             return new MonitorResult.Success(
@@ -146,7 +147,7 @@ public final class MonitorService {
         if (status.metaNode() == null) {
             return failed("jetstream not enabled");
         }
-        if (!accounts.hasAccount(account)) {
+        if (!accountzHandler.hasAccount(account)) {
             return failed("account \"" + account + "\" not found");
         }
         return config != null && config.jetStream()
@@ -156,7 +157,7 @@ public final class MonitorService {
 
     /** Returns the data for {@code $SYS.REQ.ACCOUNT.<account>.INFO}. */
     public MonitorResult accountInfo(String account) {
-        AccountReport.Detail detail = accounts.detail(account);
+        AccountReport.Detail detail = accountzHandler.detail(account);
         return detail == null ? failed("Account " + account + " does not exist") : new MonitorResult.Success(detail);
     }
 

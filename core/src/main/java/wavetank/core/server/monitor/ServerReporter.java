@@ -163,7 +163,7 @@ public final class ServerReporter {
         int consumers = onDisk.consumers();
         int consumerLeaders = onDisk.consumers();
         long messages = onDisk.messages();
-        long bytes = onDisk.bytesByAccount();
+        long bytes = onDisk.bytes();
         for (HostedStream stream : status.streams()) {
             streams++;
             streamLeaders += stream.node().isLeader() ? 1 : 0;
@@ -208,7 +208,7 @@ public final class ServerReporter {
         }
 
         boolean isLeader = status.isMetaLeader();
-        String leader = status.infos().clusters().leaderName(meta);
+        String leader = status.infoFactory().clusterInfoFactory().leaderName(meta);
         String peer = meta.leader() == RaftView.NO_PEER
                 ? NameHash.of("")
                 : status.directory().id(meta.leader());
@@ -216,7 +216,7 @@ public final class ServerReporter {
                 useGroupName && !isLeader ? MetaGroup.NAME : status.spec().cluster(),
                 leader,
                 peer,
-                isLeader ? status.infos().clusters().metaReplicas(meta) : null,
+                isLeader ? status.infoFactory().clusterInfoFactory().metaReplicas(meta) : null,
                 meta.clusterSize(),
                 0,
                 0,
@@ -276,7 +276,7 @@ public final class ServerReporter {
         List<ConsumerInfo> consumers = new ArrayList<>();
         List<ConsumerRaftGroup> groups = new ArrayList<>();
         for (HostedConsumer consumer : hosted.consumers().values()) {
-            ConsumerInfo info = status.infos().consumer(consumer, false);
+            ConsumerInfo info = status.infoFactory().consumer(consumer, false);
             consumers.add(options.config() ? info : info.withConfig(ConsumerConfig.NONE));
             groups.add(raftGroup(consumer.assignment()));
         }
@@ -284,8 +284,8 @@ public final class ServerReporter {
                 assignment.name(),
                 assignment.created(),
                 isClustered
-                        ? status.infos().cluster(hosted)
-                        : status.infos().clusters().withSelfAsLeader(),
+                        ? status.infoFactory().cluster(hosted)
+                        : status.infoFactory().clusterInfoFactory().withSelfAsLeader(),
                 options.config() ? assignment.config() : null,
                 hosted.node().state(false, "").withConsumerCount(consumers.size()),
                 options.consumers() ? List.copyOf(consumers) : null,
@@ -305,8 +305,8 @@ public final class ServerReporter {
     public ServerStats stats() {
         RaftView meta = status.metaNode();
         ServerSockets sockets = status.sockets();
-        DataStats sent = sent(sockets);
-        DataStats received = received(sockets);
+        DataStats sent = trafficSent(sockets);
+        DataStats received = trafficReceived(sockets);
         return new ServerStats(
                 status.spec().started(),
                 PROCESS_MEMORY,
@@ -340,7 +340,7 @@ public final class ServerReporter {
     }
 
     /** Returns the traffic received from clients. Traffic between servers is not counted. */
-    static DataStats received(ServerSockets sockets) {
+    static DataStats trafficReceived(ServerSockets sockets) {
         DataStats sum = sockets.receivedFromClosedClients();
         for (ServerSockets.Client client : sockets.clients()) {
             sum = sum.plus(client.in());
@@ -349,7 +349,7 @@ public final class ServerReporter {
     }
 
     /** Returns the traffic sent to clients. */
-    static DataStats sent(ServerSockets sockets) {
+    static DataStats trafficSent(ServerSockets sockets) {
         DataStats sum = sockets.sentToClosedClients();
         for (ServerSockets.Client client : sockets.clients()) {
             sum = sum.plus(client.out());

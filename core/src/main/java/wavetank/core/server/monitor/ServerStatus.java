@@ -30,7 +30,7 @@ public final class ServerStatus {
     private final ReplicaRegistry replicas;
     private final MetaGroup meta;
     private final MetaSnapshotter snapshots;
-    private final AssetInfoFactory infos;
+    private final AssetInfoFactory infoFactory;
     private final BooleanSupplier stopping;
 
     public ServerStatus(
@@ -38,13 +38,13 @@ public final class ServerStatus {
             ReplicaRegistry replicas,
             MetaGroup meta,
             MetaSnapshotter snapshots,
-            AssetInfoFactory infos,
+            AssetInfoFactory infoFactory,
             BooleanSupplier stopping) {
         this.server = server;
         this.replicas = replicas;
         this.meta = meta;
         this.snapshots = snapshots;
-        this.infos = infos;
+        this.infoFactory = infoFactory;
         this.stopping = stopping;
     }
 
@@ -152,14 +152,14 @@ public final class ServerStatus {
     }
 
     long reservedBytes(Storage storage) {
-        return replicas.reserved(storage);
+        return replicas.reservedBytes(storage);
     }
 
     int raftNodeCount() {
         return server.runtime().memberCount();
     }
 
-    AssetInfoFactory infos() {
-        return infos;
+    AssetInfoFactory infoFactory() {
+        return infoFactory;
     }
 }

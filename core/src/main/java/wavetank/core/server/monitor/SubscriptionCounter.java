@@ -42,7 +42,7 @@ final class SubscriptionCounter {
     private static final int PER_ACCOUNT = 5;
 
     /** Direct get subscriptions of one replica: by sequence and by subject. */
-    private static final int PER_DIRECT_REPLICA = 2;
+    private static final int DIRECT_GET_PER_REPLICA = 2;
 
     private final ServerStatus status;
 
@@ -141,8 +141,8 @@ final class SubscriptionCounter {
         for (StreamAssignment stream : state.streams(account)) {
             if (stream.group().cluster().equals(status.spec().cluster())) {
                 StreamConfig config = stream.config();
-                int directGetsPerReplica = (config.allowDirect() ? PER_DIRECT_REPLICA : 0)
-                        + (config.mirrorDirect() ? PER_DIRECT_REPLICA : 0);
+                int directGetsPerReplica = (config.allowDirect() ? DIRECT_GET_PER_REPLICA : 0)
+                        + (config.mirrorDirect() ? DIRECT_GET_PER_REPLICA : 0);
                 sum += config.subjects().size()
                         + directGetsPerReplica * stream.group().peers().size();
                 for (ConsumerAssignment consumer : state.consumers(account, stream.name())) {

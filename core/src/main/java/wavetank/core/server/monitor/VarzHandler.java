@@ -118,8 +118,8 @@ final class VarzHandler {
         for (ServerSockets.Peer peer : sockets.peers()) {
             remotes += addresses.clusterOf(peer.index()).equals(status.spec().cluster()) ? 1 : 0;
         }
-        DataStats in = ServerReporter.received(sockets);
-        DataStats out = ServerReporter.sent(sockets);
+        DataStats in = ServerReporter.trafficReceived(sockets);
+        DataStats out = ServerReporter.trafficSent(sockets);
         return new ServerVariables.Counters(
                 sockets.clients().size(),
                 sockets.totalConnections(),

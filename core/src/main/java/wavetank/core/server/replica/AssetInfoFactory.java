@@ -33,17 +33,18 @@ public final class AssetInfoFactory {
     private final ServerRelease release;
     private final ServerContext env;
     private final MetaState meta;
-    private final ClusterInfoFactory clusters;
+    private final ClusterInfoFactory clusterInfoFactory;
 
-    public AssetInfoFactory(ServerRelease release, ServerContext env, MetaState meta, ClusterInfoFactory clusters) {
+    public AssetInfoFactory(
+            ServerRelease release, ServerContext env, MetaState meta, ClusterInfoFactory clusterInfoFactory) {
         this.release = release;
         this.env = env;
         this.meta = meta;
-        this.clusters = clusters;
+        this.clusterInfoFactory = clusterInfoFactory;
     }
 
-    public ClusterInfoFactory clusters() {
-        return clusters;
+    public ClusterInfoFactory clusterInfoFactory() {
+        return clusterInfoFactory;
     }
 
     /**
@@ -51,7 +52,7 @@ public final class AssetInfoFactory {
      * consumer.
      */
     List<PeerInfo> members(@Nullable RaftMember member) {
-        return member == null ? List.of() : clusters.members(member.view());
+        return member == null ? List.of() : clusterInfoFactory.members(member.view());
     }
 
     /** Returns the info for a list response, which omits the server's version and API level metadata. */
@@ -112,7 +113,8 @@ public final class AssetInfoFactory {
         StreamInfo info = stream(hosted, true, state(hosted, details.deletedDetails(), details.subjectsFilter()));
         ClusterInfo cluster = info.cluster();
         return info.withClusterAndAlternates(
-                cluster == null ? clusters.withSelfAsLeader() : cluster, alternates(hosted.assignment, client));
+                cluster == null ? clusterInfoFactory.withSelfAsLeader() : cluster,
+                alternates(hosted.assignment, client));
     }
 
     /**
@@ -138,8 +140,8 @@ public final class AssetInfoFactory {
     public @Nullable ClusterInfo cluster(HostedStream hosted) {
         RaftMember member = hosted.node.memberOrNull();
         return member == null
-                ? clusters.forUnreplicated()
-                : clusters.forReplicated(member, hosted.assignment.group(), hosted.node::catchupLag);
+                ? clusterInfoFactory.forUnreplicated()
+                : clusterInfoFactory.forReplicated(member, hosted.assignment.group(), hosted.node::catchupLag);
     }
 
     public ConsumerInfo consumer(HostedConsumer hosted, boolean includeServerMetadata) {
@@ -148,25 +150,25 @@ public final class AssetInfoFactory {
     }
 
     /** Returns a new consumer's info as it was when its leader started, before any delivery. */
-    ConsumerInfo newConsumer(HostedConsumer hosted) {
+    ConsumerInfo initialConsumerInfo(HostedConsumer hosted) {
         return hosted.node.initialInfo(cluster(hosted), withServerMetadata(hosted.assignment.config()));
     }
 
     private @Nullable ClusterInfo cluster(HostedConsumer hosted) {
         RaftMember member = hosted.node.memberOrNull();
         return member == null
-                ? clusters.forUnreplicated()
-                : clusters.forReplicated(member, hosted.assignment.group(), peer -> 0);
+                ? clusterInfoFactory.forUnreplicated()
+                : clusterInfoFactory.forReplicated(member, hosted.assignment.group(), peer -> 0);
     }
 
     /** Returns the info for a stream whose servers are all offline. */
-    public StreamInfo offlineStream(StreamAssignment assignment) {
+    public StreamInfo offlineStreamInfo(StreamAssignment assignment) {
         return new StreamInfo(
                 assignment.config(),
                 assignment.created(),
                 StreamState.EMPTY,
                 "",
-                clusters.forOffline(assignment.group()),
+                clusterInfoFactory.forOffline(assignment.group()),
                 null,
                 List.of(),
                 List.of(),
@@ -177,12 +179,13 @@ public final class AssetInfoFactory {
      * Returns the info for a consumer whose servers are all offline. Its name field is empty, so it sorts first in
      * lists.
      */
-    public ConsumerInfo offlineConsumer(ConsumerAssignment assignment) {
-        return emptyConsumerInfo("", "", assignment, assignment.config(), clusters.forOffline(assignment.group()));
+    public ConsumerInfo offlineConsumerInfo(ConsumerAssignment assignment) {
+        return emptyConsumerInfo(
+                "", "", assignment, assignment.config(), clusterInfoFactory.forOffline(assignment.group()));
     }
 
     /** Returns the info for a consumer that no server could create. */
-    public ConsumerInfo failedConsumer(ConsumerAssignment assignment) {
+    public ConsumerInfo failedConsumerInfo(ConsumerAssignment assignment) {
         return emptyConsumerInfo(
                 assignment.stream(), assignment.name(), assignment, withServerMetadata(assignment.config()), null);
     }

@@ -35,7 +35,7 @@ public final class ConsumerManager implements ConsumerListener {
     private final ServerServices server;
     private final ReplicaRegistry replicas;
     private final MetaProposer meta;
-    private final AssetInfoFactory infos;
+    private final AssetInfoFactory infoFactory;
     private final RaftNodeManager raftNodes;
     private final MigrationDriver migration;
     private final RetentionEnforcer retention;
@@ -47,7 +47,7 @@ public final class ConsumerManager implements ConsumerListener {
             ServerServices server,
             ReplicaRegistry replicas,
             MetaProposer meta,
-            AssetInfoFactory infos,
+            AssetInfoFactory infoFactory,
             RaftNodeManager raftNodes,
             MigrationDriver migration,
             RetentionEnforcer retention,
@@ -55,7 +55,7 @@ public final class ConsumerManager implements ConsumerListener {
         this.server = server;
         this.replicas = replicas;
         this.meta = meta;
-        this.infos = infos;
+        this.infoFactory = infoFactory;
         this.raftNodes = raftNodes;
         this.migration = migration;
         this.retention = retention;
@@ -118,13 +118,13 @@ public final class ConsumerManager implements ConsumerListener {
             if (ConsumerPlanner.replicas(assignment.config(), stream.assignment.config()) > 1) {
                 node.forceStartAtFirstSeq();
             }
-            meta.whenCurrent(() -> leadUnreplicated(hosted));
+            meta.whenCurrent(() -> becomeLeaderIfUnreplicated(hosted));
         }
     }
 
-    private void leadUnreplicated(HostedConsumer hosted) {
+    private void becomeLeaderIfUnreplicated(HostedConsumer hosted) {
         if (replicas.contains(hosted) && !hosted.assignment.group().isReplicated()) {
-            hosted.node.leadUnreplicated();
+            hosted.node.becomeUnreplicatedLeader();
         }
     }
 
@@ -152,7 +152,7 @@ public final class ConsumerManager implements ConsumerListener {
                 member.delete();
             }
             if (!wasUnreplicated) {
-                hosted.node.leadUnreplicated();
+                hosted.node.becomeUnreplicatedLeader();
             }
         } else if (member == null) {
             hosted.sendStateWhenLeader = true;
@@ -189,7 +189,8 @@ public final class ConsumerManager implements ConsumerListener {
                         .respondIfRequested(
                                 hosted.assignment.account(),
                                 reply,
-                                new ApiResponse.Consumer("consumer_create_response", infos.newConsumer(hosted)));
+                                new ApiResponse.Consumer(
+                                        "consumer_create_response", infoFactory.initialConsumerInfo(hosted)));
                 if (!hosted.createAdvisoryDone) {
                     hosted.createAdvisoryDone = true;
                     publishAdvisory(hosted, Advisory.ActionType.CREATE);
@@ -276,7 +277,7 @@ public final class ConsumerManager implements ConsumerListener {
                             + "' has NO quorum, stalled.",
                     () -> server.advisories()
                             .consumerQuorumLost(
-                                    node.account(), node.stream(), node.name(), () -> infos.members(member)));
+                                    node.account(), node.stream(), node.name(), () -> infoFactory.members(member)));
             return;
         }
         if (member != null || hosted.assignment.config().isDurable()) {
@@ -287,7 +288,8 @@ public final class ConsumerManager implements ConsumerListener {
         }
         if (member != null) {
             server.advisories()
-                    .consumerLeaderElected(node.account(), node.stream(), node.name(), () -> infos.members(member));
+                    .consumerLeaderElected(
+                            node.account(), node.stream(), node.name(), () -> infoFactory.members(member));
         }
         if (hosted.sendStateWhenLeader && member != null) {
             hosted.sendStateWhenLeader = false;
@@ -382,7 +384,7 @@ public final class ConsumerManager implements ConsumerListener {
             hosted.sourceOutbox.onConsumerReset();
         }
         if (hosted != null && !reset.reply().isNone()) {
-            ConsumerInfo info = infos.consumer(hosted, true);
+            ConsumerInfo info = infoFactory.consumer(hosted, true);
             server.responder()
                     .respondIfRequested(
                             node.account(), reset.reply(), new ApiResponse.ConsumerReset(info, reset.nextSeq()));

@@ -23,7 +23,7 @@ public final class DirectGetService {
 
     private final ServerServices server;
     private final ReplicaRegistry replicas;
-    private long drawCount;
+    private long randomChoiceCount;
 
     DirectGetService(ServerServices server, ReplicaRegistry replicas) {
         this.server = server;
@@ -71,14 +71,14 @@ public final class DirectGetService {
     void onLeaderChanged(HostedStream stream, boolean isLeader) {
         if (isLeader && stream.assignment.config().mirror() == null) {
             stream.servesDirectGets = true;
-        } else if (!stream.servesDirectGets && !stream.directCheckScheduled) {
-            stream.directCheckScheduled = true;
+        } else if (!stream.servesDirectGets && !stream.directGetCheckScheduled) {
+            stream.directGetCheckScheduled = true;
             server.env().scheduler().schedule(CHECK_INTERVAL, () -> enableIfUpToDate(stream));
         }
     }
 
     private void enableIfUpToDate(HostedStream stream) {
-        stream.directCheckScheduled = false;
+        stream.directGetCheckScheduled = false;
         boolean isHosted = replicas.contains(stream);
         if (isHosted && isCurrent(stream, stream.node.memberOrNull())) {
             stream.servesDirectGets = true;
@@ -131,6 +131,8 @@ public final class DirectGetService {
     private int randomReplicaIndex(int replicaCount) {
         return replicaCount == 1
                 ? 0
-                : (int) server.env().random().below(replicaCount, RandomStream.QUEUE, server.self(), drawCount++, 2);
+                : (int) server.env()
+                        .random()
+                        .below(replicaCount, RandomStream.QUEUE, server.self(), randomChoiceCount++, 2);
     }
 }

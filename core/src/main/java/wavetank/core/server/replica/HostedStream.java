@@ -61,7 +61,7 @@ public final class HostedStream implements NameIndex.Item {
     /** Whether this replica serves direct gets even when it is not the leader. */
     boolean servesDirectGets;
 
-    boolean directCheckScheduled;
+    boolean directGetCheckScheduled;
 
     /** Sequences that a consumer acknowledged before this replica stored them. */
     final SortedSet<Long> preAcks = new TreeSet<>();

@@ -61,7 +61,7 @@ final class RaftNodeManager {
      * Decides at random, with the probability given by {@code race}, whether a leader's node closes before it can
      * transfer leadership, and stops the node if so.
      */
-    void stopIfRaceLost(ShutdownRace race, @Nullable RaftMember member) {
+    void maybeStopBeforeLeadershipTransfer(ShutdownRace race, @Nullable RaftMember member) {
         if (member != null && member.view().isLeader() && !race.transferSucceeds(server.env(), member)) {
             member.stop();
         }

@@ -33,14 +33,14 @@ public final class ReplicaRegistry {
     private final SortedMap<String, StorageUsage> fileUsage = new TreeMap<>();
 
     /** Sum of the streams' {@code max_bytes} limits, by storage type. */
-    private final Map<Storage, Long> reserved = new EnumMap<>(Storage.class);
+    private final Map<Storage, Long> reservedBytes = new EnumMap<>(Storage.class);
 
-    private final Runnable reservationChanged;
+    private final Runnable onReservationChanged;
     private final ServerRuntime runtime;
 
-    /** Creates an empty registry that runs {@code reservationChanged} whenever the reserved bytes change. */
-    public ReplicaRegistry(ServerRuntime runtime, Runnable reservationChanged) {
-        this.reservationChanged = reservationChanged;
+    /** Creates an empty registry that runs {@code onReservationChanged} whenever the reserved bytes change. */
+    public ReplicaRegistry(ServerRuntime runtime, Runnable onReservationChanged) {
+        this.onReservationChanged = onReservationChanged;
         this.runtime = runtime;
     }
 
@@ -88,20 +88,20 @@ public final class ReplicaRegistry {
                 .store()
                 .setUsageTracker(usageByAccount(storage)
                         .computeIfAbsent(assignment.account(), account -> new StorageUsage(quota)));
-        reserve(assignment.config(), 1);
+        adjustReservedBytes(assignment.config(), 1);
         index(hosted);
     }
 
-    private void reserve(StreamConfig config, int sign) {
+    private void adjustReservedBytes(StreamConfig config, int sign) {
         if (config.maxBytes() > 0) {
-            reserved.merge(config.storage(), sign * config.maxBytes(), Long::sum);
-            reservationChanged.run();
+            reservedBytes.merge(config.storage(), sign * config.maxBytes(), Long::sum);
+            onReservationChanged.run();
         }
     }
 
     /** Returns the bytes reserved by streams that have a {@code max_bytes} limit. */
-    public long reserved(Storage storage) {
-        return reserved.getOrDefault(storage, 0L);
+    public long reservedBytes(Storage storage) {
+        return reservedBytes.getOrDefault(storage, 0L);
     }
 
     /** Replaces a replica's assignment and updates the indexes and reservations. */
@@ -112,8 +112,8 @@ public final class ReplicaRegistry {
             unindex(hosted);
         }
         if (oldConfig.maxBytes() != newAssignment.config().maxBytes()) {
-            reserve(oldConfig, -1);
-            reserve(newAssignment.config(), 1);
+            adjustReservedBytes(oldConfig, -1);
+            adjustReservedBytes(newAssignment.config(), 1);
         }
         hosted.assignment = newAssignment;
         if (!sameIndexKeys) {
@@ -127,7 +127,7 @@ public final class ReplicaRegistry {
         HostedStream hosted = streams == null ? null : streams.remove(stream);
         if (hosted != null) {
             hosted.node.store().setUsageTracker(null);
-            reserve(hosted.assignment.config(), -1);
+            adjustReservedBytes(hosted.assignment.config(), -1);
             unindex(hosted);
         }
         return hosted;
@@ -141,7 +141,7 @@ public final class ReplicaRegistry {
         accounts.clear();
         subjects.clear();
         mirrors.clear();
-        reserved.clear();
+        reservedBytes.clear();
     }
 
     /** Subscribes the replica to its stream's subjects if it is the leader, and unsubscribes it otherwise. */

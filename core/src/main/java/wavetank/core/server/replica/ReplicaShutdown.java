@@ -62,9 +62,10 @@ public final class ReplicaShutdown {
      */
     public void disable() {
         for (HostedStream stream : replicas.streams()) {
-            raftNodes.stopIfRaceLost(ShutdownRace.STREAM_ON_DISABLE, stream.node.memberOrNull());
+            raftNodes.maybeStopBeforeLeadershipTransfer(ShutdownRace.STREAM_ON_DISABLE, stream.node.memberOrNull());
             for (HostedConsumer consumer : stream.consumers.values()) {
-                raftNodes.stopIfRaceLost(ShutdownRace.CONSUMER_ON_DISABLE, consumer.node.memberOrNull());
+                raftNodes.maybeStopBeforeLeadershipTransfer(
+                        ShutdownRace.CONSUMER_ON_DISABLE, consumer.node.memberOrNull());
             }
         }
         transferLeaderships();

@@ -27,11 +27,11 @@ final class RestoreManager implements StreamRestoreSession.OutcomeListener {
     private final ServerServices server;
     private final ReplicaRegistry replicas;
     private final MetaProposer meta;
-    private final AssetInfoFactory infos;
+    private final AssetInfoFactory infoFactory;
     private final StorageLimiter limiter;
     private final RaftNodeManager raftNodes;
     private final ConsumerPlanner planner;
-    private final AssignmentFailureListener failures;
+    private final AssignmentFailureListener failureListener;
     private final ReplicaFactory factory;
 
     /** Restores in progress, by {@link ServerDisk#key}. */
@@ -41,20 +41,20 @@ final class RestoreManager implements StreamRestoreSession.OutcomeListener {
             ServerServices server,
             ReplicaRegistry replicas,
             MetaProposer meta,
-            AssetInfoFactory infos,
+            AssetInfoFactory infoFactory,
             StorageLimiter limiter,
             RaftNodeManager raftNodes,
             ConsumerPlanner planner,
-            AssignmentFailureListener failures,
+            AssignmentFailureListener failureListener,
             ReplicaFactory factory) {
         this.server = server;
         this.replicas = replicas;
         this.meta = meta;
-        this.infos = infos;
+        this.infoFactory = infoFactory;
         this.limiter = limiter;
         this.raftNodes = raftNodes;
         this.planner = planner;
-        this.failures = failures;
+        this.failureListener = failureListener;
         this.factory = factory;
     }
 
@@ -76,14 +76,14 @@ final class RestoreManager implements StreamRestoreSession.OutcomeListener {
             return false;
         }
         StreamRestoreSession session =
-                new StreamRestoreSession(server, meta, infos, limiter, raftNodes, factory, this, assignment);
+                new StreamRestoreSession(server, meta, infoFactory, limiter, raftNodes, factory, this, assignment);
         inProgress.put(key, session);
         session.start();
         return true;
     }
 
     /** Unregisters a restore that has succeeded or failed. */
-    private void forget(StreamAssignment assignment) {
+    private void unregister(StreamAssignment assignment) {
         inProgress.remove(ServerDisk.key(assignment.account(), assignment.name()));
     }
 
@@ -104,7 +104,7 @@ final class RestoreManager implements StreamRestoreSession.OutcomeListener {
     /** Proposes assignments for the consumers in a restored stream's backup. */
     @Override
     public void onRestored(StreamAssignment stream, List<StreamBackup.Consumer> consumers) {
-        forget(stream);
+        unregister(stream);
         for (StreamBackup.Consumer consumer : consumers) {
             ApiResult<List<MetaEntry>> decision =
                     planner.restore(stream, consumer.name(), consumer.config(), consumer.created(), consumer.state());
@@ -127,9 +127,9 @@ final class RestoreManager implements StreamRestoreSession.OutcomeListener {
     /** Requests that the meta leader remove a stream whose restore failed. */
     @Override
     public void onFailed(StreamAssignment assignment, ApiError error) {
-        forget(assignment);
+        unregister(assignment);
         if (server.spec().isClustered()) {
-            failures.onStreamFailed(assignment.withRequest(assignment.client(), Inbox.NONE), error);
+            failureListener.onStreamFailed(assignment.withRequest(assignment.client(), Inbox.NONE), error);
         } else {
             meta.forward(new MetaEntry.RemoveStream(assignment.client(), assignment.name(), Inbox.NONE));
         }

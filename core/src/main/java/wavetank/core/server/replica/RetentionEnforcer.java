@@ -200,7 +200,7 @@ final class RetentionEnforcer {
     private static List<Long> deletableSequences(HostedStream stream, ConsumerNode consumer) {
         List<Long> deletable = new ArrayList<>();
         StreamStore store = stream.node.store();
-        long lastDeliveredSeq = consumer.state().deliveredStream();
+        long lastDeliveredSeq = consumer.state().deliveredStreamSeq();
         for (StoredMessage message = firstMessage(store);
                 message != null && message.seq() <= lastDeliveredSeq;
                 message = store.next(message.seq() + 1, List.of())) {

@@ -144,7 +144,9 @@ public final class SourceManager {
      * in the upstream stream (NATS {@code resetStartingSeq}).
      */
     private static long startSequence(ConsumerState consumer, long requestedSeq) {
-        return consumer.deliveredStream() == 0 ? requestedSeq : Math.min(requestedSeq, consumer.floorStream() + 1);
+        return consumer.deliveredStreamSeq() == 0
+                ? requestedSeq
+                : Math.min(requestedSeq, consumer.ackFloorStreamSeq() + 1);
     }
 
     private void onFlowControlResponse(HostedStream hosted, SourceMessage.FlowControlResponse response) {

@@ -21,7 +21,7 @@ import wavetank.core.stream.store.StorageQuota;
  */
 final class StorageLimiter {
     /** Minimum interval between log messages (NATS {@code resourcesExceededError}). */
-    private static final long ALERT_INTERVAL = 10 * SECOND;
+    private static final long ERROR_LOG_INTERVAL = 10 * SECOND;
 
     private final ServerServices server;
     private final ReplicaRegistry replicas;
@@ -29,10 +29,10 @@ final class StorageLimiter {
     private final Map<Storage, StorageQuota> quotas = new EnumMap<>(Storage.class);
 
     /** Storage types whose Raft nodes have been marked as out of resources. */
-    private final Set<Storage> exceeded = EnumSet.noneOf(Storage.class);
+    private final Set<Storage> exceededStorageTypes = EnumSet.noneOf(Storage.class);
 
     private boolean updateScheduled;
-    private long alertedAt = -ALERT_INTERVAL;
+    private long lastErrorLoggedAt = -ERROR_LOG_INTERVAL;
 
     StorageLimiter(ServerServices server, ReplicaRegistry replicas, MetaProposer meta) {
         this.server = server;
@@ -61,7 +61,7 @@ final class StorageLimiter {
         updateScheduled = false;
         quotas.forEach((storage, quota) -> {
             boolean isExceeded = quota.isExceeded();
-            if (isExceeded ? exceeded.add(storage) : exceeded.remove(storage)) {
+            if (isExceeded ? exceededStorageTypes.add(storage) : exceededStorageTypes.remove(storage)) {
                 setOutOfResources(storage, isExceeded);
             }
         });
@@ -84,30 +84,30 @@ final class StorageLimiter {
 
     /** Marks a new Raft node as out of resources if its storage limit is exceeded. */
     void onMemberStarted(RaftMember member, Storage storage) {
-        if (exceeded.contains(storage)) {
+        if (exceededStorageTypes.contains(storage)) {
             member.setOutOfResources(true);
         }
     }
 
     /**
      * Returns whether the server is within its limit for the storage type. If not, makes {@code node} step down and, at
-     * most once per {@link #ALERT_INTERVAL}, logs an error and gives up meta leadership.
+     * most once per {@link #ERROR_LOG_INTERVAL}, logs an error and gives up meta leadership.
      */
     boolean checkCapacity(Storage storage, @Nullable RaftMember node) {
         if (!quota(storage).isExceeded()) {
             return true;
         }
-        alert(storage);
+        logErrorAndYieldMetaLeadership(storage);
         if (node != null) {
             node.stepDown(RaftView.NO_PEER, server.nodes().online());
         }
         return false;
     }
 
-    private void alert(Storage storage) {
+    private void logErrorAndYieldMetaLeadership(Storage storage) {
         long now = server.env().now();
-        if (now - alertedAt >= ALERT_INTERVAL) {
-            alertedAt = now;
+        if (now - lastErrorLoggedAt >= ERROR_LOG_INTERVAL) {
+            lastErrorLoggedAt = now;
             server.log(
                     LogLevel.ERROR,
                     "JetStream " + storage.name().toLowerCase(Locale.ROOT) + " resource limits exceeded for server");

@@ -29,7 +29,7 @@ final class StreamEventHandler implements StreamListener {
 
     private final ServerServices server;
     private final ReplicaRegistry replicas;
-    private final AssetInfoFactory infos;
+    private final AssetInfoFactory infoFactory;
     private final AccountUsageTracker usage;
     private final StorageLimiter limiter;
     private final RaftNodeManager raftNodes;
@@ -43,7 +43,7 @@ final class StreamEventHandler implements StreamListener {
     StreamEventHandler(
             ServerServices server,
             ReplicaRegistry replicas,
-            AssetInfoFactory infos,
+            AssetInfoFactory infoFactory,
             AccountUsageTracker usage,
             StorageLimiter limiter,
             RaftNodeManager raftNodes,
@@ -54,7 +54,7 @@ final class StreamEventHandler implements StreamListener {
             ReplicaResetter resetter) {
         this.server = server;
         this.replicas = replicas;
-        this.infos = infos;
+        this.infoFactory = infoFactory;
         this.usage = usage;
         this.limiter = limiter;
         this.raftNodes = raftNodes;
@@ -85,14 +85,14 @@ final class StreamEventHandler implements StreamListener {
                     member,
                     "stream '" + node.account() + " > " + node.name() + "' has NO quorum, stalled",
                     () -> server.advisories()
-                            .streamQuorumLost(node.account(), node.name(), () -> infos.members(member)));
+                            .streamQuorumLost(node.account(), node.name(), () -> infoFactory.members(member)));
             return;
         }
         server.log(
                 LogLevel.INFO,
                 "JetStream cluster new stream leader for '" + node.account() + " > " + node.name() + "'");
         if (member != null) {
-            server.advisories().streamLeaderElected(node.account(), node.name(), () -> infos.members(member));
+            server.advisories().streamLeaderElected(node.account(), node.name(), () -> infoFactory.members(member));
         }
         if (hosted.sendStateWhenLeader && member != null) {
             hosted.sendStateWhenLeader = false;
@@ -228,7 +228,7 @@ final class StreamEventHandler implements StreamListener {
                     .respondIfRequested(
                             hosted.assignment.account(),
                             reply,
-                            new ApiResponse.Stream(type, infos.forCreateOrUpdate(hosted), created, null));
+                            new ApiResponse.Stream(type, infoFactory.forCreateOrUpdate(hosted), created, null));
         }
         if (created) {
             publishAdvisory(hosted, Advisory.ActionType.CREATE);

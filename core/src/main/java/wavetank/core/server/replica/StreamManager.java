@@ -31,7 +31,7 @@ public final class StreamManager {
     private final ReplicaRegistry replicas;
     private final MetaProposer meta;
     private final AccountUsageTracker usage;
-    private final AssignmentFailureListener failures;
+    private final AssignmentFailureListener failureListener;
     private final StorageLimiter limiter;
     private final RaftNodeManager raftNodes;
     private final MigrationDriver migration;
@@ -39,7 +39,7 @@ public final class StreamManager {
     private final DirectGetService directGets;
     private final SourceManager sources;
     private final ConsumerManager consumers;
-    private final StreamEventHandler events;
+    private final StreamEventHandler eventHandler;
     private final RestoreManager restores;
     private final ReplicaShutdown shutdown;
 
@@ -56,26 +56,27 @@ public final class StreamManager {
             MetaProposer meta,
             ReassignmentPolicy policy,
             ClusterView clusterView,
-            AssetInfoFactory infos,
+            AssetInfoFactory infoFactory,
             AccountUsageTracker usage,
-            AssignmentFailureListener failures,
+            AssignmentFailureListener failureListener,
             Consumer<String> onNodeClosed) {
         this.server = server;
         this.replicas = replicas;
         this.meta = meta;
         this.usage = usage;
-        this.failures = failures;
+        this.failureListener = failureListener;
         this.limiter = new StorageLimiter(server, replicas, meta);
         this.raftNodes = new RaftNodeManager(server, policy, limiter, onNodeClosed);
         this.migration = new MigrationDriver(server, replicas, meta, policy);
         this.retention = new RetentionEnforcer(server, replicas);
         this.directGets = new DirectGetService(server, replicas);
         this.sources = new SourceManager(server, replicas, meta, this::consumers);
-        this.consumers = new ConsumerManager(server, replicas, meta, infos, raftNodes, migration, retention, sources);
-        this.events = new StreamEventHandler(
+        this.consumers =
+                new ConsumerManager(server, replicas, meta, infoFactory, raftNodes, migration, retention, sources);
+        this.eventHandler = new StreamEventHandler(
                 server,
                 replicas,
-                infos,
+                infoFactory,
                 usage,
                 limiter,
                 raftNodes,
@@ -88,11 +89,11 @@ public final class StreamManager {
                 server,
                 replicas,
                 meta,
-                infos,
+                infoFactory,
                 limiter,
                 raftNodes,
                 new ConsumerPlanner(clusterView),
-                failures,
+                failureListener,
                 new RestoredReplicaFactory());
         this.shutdown = new ReplicaShutdown(server, replicas, raftNodes, sources, restores);
     }
@@ -141,7 +142,7 @@ public final class StreamManager {
             }
         } else if (!isUpdate && !recovering && hasSameConfigAndGroup(hosted.assignment, assignment)) {
             replicas.reassign(hosted, assignment);
-            events.respondWithInfo(hosted, "stream_create_response", false);
+            eventHandler.respondWithInfo(hosted, "stream_create_response", false);
         } else {
             reassign(hosted, assignment, isUpdate, recovering);
         }
@@ -167,7 +168,7 @@ public final class StreamManager {
                 LogLevel.WARN,
                 "Stream create failed for '" + assignment.account() + " > " + assignment.name()
                         + "': system limit reached");
-        failures.onStreamFailed(assignment, ApiErrors.streamCreate("system limit reached"));
+        failureListener.onStreamFailed(assignment, ApiErrors.streamCreate("system limit reached"));
         return true;
     }
 
@@ -182,7 +183,7 @@ public final class StreamManager {
             syncKnownPeers(member, assignment.group());
             hosted.sendStateWhenLeader = assignment.group().bootstrapPeer() == server.self();
         } else {
-            meta.whenCurrent(() -> leadUnreplicated(hosted));
+            meta.whenCurrent(() -> becomeLeaderIfUnreplicated(hosted));
         }
         activate(hosted);
     }
@@ -209,7 +210,7 @@ public final class StreamManager {
                 (peer, message) -> server.runtime()
                         .send(peer, new SystemMessage.Catchup(assignment.account(), assignment.name(), message)),
                 server.runtime().cronEvaluator(),
-                events);
+                eventHandler);
         HostedStream hosted = new HostedStream(assignment, node, files, responded);
         replicas.add(hosted, limiter.quota(assignment.config().storage()));
         if (existedOnDisk && !files.store().config().equals(assignment.config())) {
@@ -218,7 +219,7 @@ public final class StreamManager {
         return hosted;
     }
 
-    private void leadUnreplicated(HostedStream hosted) {
+    private void becomeLeaderIfUnreplicated(HostedStream hosted) {
         if (replicas.contains(hosted) && !hosted.assignment.group().isReplicated()) {
             hosted.node.leadUnreplicated();
         }
@@ -268,7 +269,7 @@ public final class StreamManager {
             hosted.node.attach(raftNodes.start(newGroup, recovering, hosted.node));
             replicas.updateSubscriptions(hosted);
             if (wasUnreplicated && shouldRespond) {
-                events.respondWithInfo(hosted, "stream_update_response", false);
+                eventHandler.respondWithInfo(hosted, "stream_update_response", false);
             }
         } else if (member.view().desiredPeers() != newGroup.peerSet()) {
             member.updateKnownPeers(newGroup.peerSet());
@@ -278,10 +279,10 @@ public final class StreamManager {
         }
         if (hosted.node.isLeader()) {
             if (configChanged) {
-                events.publishAdvisory(hosted, Advisory.ActionType.MODIFY);
+                eventHandler.publishAdvisory(hosted, Advisory.ActionType.MODIFY);
             }
             if (shouldRespond) {
-                events.respondWithInfo(hosted, "stream_update_response", false);
+                eventHandler.respondWithInfo(hosted, "stream_update_response", false);
             }
             migration.schedule(hosted);
         }
@@ -324,13 +325,14 @@ public final class StreamManager {
         }
         for (HostedConsumer consumer : List.copyOf(hosted.consumers.values())) {
             if (!isStreamDeleted) {
-                raftNodes.stopIfRaceLost(ShutdownRace.CONSUMER_LEAVES_WITH_STREAM, consumer.node.memberOrNull());
+                raftNodes.maybeStopBeforeLeadershipTransfer(
+                        ShutdownRace.CONSUMER_LEAVES_WITH_STREAM, consumer.node.memberOrNull());
             }
             String status = isConsumerDeleted.test(consumer.assignment) ? ConsumerManager.CONSUMER_DELETED : "";
             consumers.remove(hosted, consumer, RaftView.NO_PEER, status);
         }
         if (isStreamDeleted && hosted.node.isLeader()) {
-            events.publishAdvisory(hosted, Advisory.ActionType.DELETE);
+            eventHandler.publishAdvisory(hosted, Advisory.ActionType.DELETE);
         }
         if (isStreamDeleted) {
             sources.removeSourcingConsumers(hosted.assignment);

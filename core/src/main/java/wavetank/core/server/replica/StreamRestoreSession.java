@@ -38,7 +38,7 @@ final class StreamRestoreSession implements StateMachine {
         void onFailed(StreamAssignment stream, ApiError error);
     }
 
-    private static final String TYPE = "stream_create_response";
+    private static final String RESPONSE_TYPE = "stream_create_response";
     private static final String CHUNK_SUBJECT_PREFIX = "$JS.SNAPSHOT.RESTORE.";
 
     /** The time without a chunk after which the restore is abandoned (NATS {@code activityInterval}). */
@@ -48,11 +48,11 @@ final class StreamRestoreSession implements StateMachine {
      * Maximum distance from a backup's first sequence to its last. A store allocates one slot per sequence; at this
      * limit the slots take 128 MiB.
      */
-    private static final long MAX_SPAN = 1L << 25;
+    private static final long MAX_SEQUENCE_SPAN = 1L << 25;
 
     private final ServerServices server;
     private final MetaProposer meta;
-    private final AssetInfoFactory infos;
+    private final AssetInfoFactory infoFactory;
     private final StorageLimiter limiter;
     private final RaftNodeManager raftNodes;
     private final ReplicaFactory factory;
@@ -78,7 +78,7 @@ final class StreamRestoreSession implements StateMachine {
     StreamRestoreSession(
             ServerServices server,
             MetaProposer meta,
-            AssetInfoFactory infos,
+            AssetInfoFactory infoFactory,
             StorageLimiter limiter,
             RaftNodeManager raftNodes,
             ReplicaFactory factory,
@@ -86,7 +86,7 @@ final class StreamRestoreSession implements StateMachine {
             StreamAssignment assignment) {
         this.server = server;
         this.meta = meta;
-        this.infos = infos;
+        this.infoFactory = infoFactory;
         this.limiter = limiter;
         this.raftNodes = raftNodes;
         this.factory = factory;
@@ -137,9 +137,9 @@ final class StreamRestoreSession implements StateMachine {
     }
 
     private void scheduleChunkTimeout() {
-        long chunksAtSchedule = chunks;
+        long chunksWhenScheduled = chunks;
         server.env().scheduler().schedule(CHUNK_TIMEOUT, () -> {
-            if (!closed && chunksAtSchedule == chunks) {
+            if (!closed && chunksWhenScheduled == chunks) {
                 abandon(ApiErrors.restoreFailed("restore for stream " + displayName() + " is stalled"));
             }
         });
@@ -176,8 +176,10 @@ final class StreamRestoreSession implements StateMachine {
         StreamBackup backup = ((BackupFormat.Content.Valid) content).backup();
         if (!backup.config().name().equals(assignment.name())) {
             fail("stream names do not match", reply);
-        } else if (backup.span() > MAX_SPAN) {
-            fail("backup spans " + backup.span() + " sequences; the simulator supports at most " + MAX_SPAN, reply);
+        } else if (backup.span() > MAX_SEQUENCE_SPAN) {
+            fail(
+                    "backup spans " + backup.span() + " sequences; the simulator supports at most " + MAX_SEQUENCE_SPAN,
+                    reply);
         } else if (!isLeader) {
             fail("not leader", reply);
         } else if (!fitsStorageLimit(backup)) {
@@ -217,8 +219,9 @@ final class StreamRestoreSession implements StateMachine {
                         assignment.account(),
                         reply,
                         new ApiResponse.Stream(
-                                TYPE,
-                                infos.forRestore(hosted, backup.consumers().size()),
+                                RESPONSE_TYPE,
+                                infoFactory.forRestore(
+                                        hosted, backup.consumers().size()),
                                 false,
                                 null));
         startReplica(hosted);
@@ -247,7 +250,8 @@ final class StreamRestoreSession implements StateMachine {
 
     private void fail(ApiError error, Inbox reply) {
         publishCompleteAdvisory();
-        server.responder().respondIfRequested(assignment.account(), reply, new ApiResponse.Failed(TYPE, error, null));
+        server.responder()
+                .respondIfRequested(assignment.account(), reply, new ApiResponse.Failed(RESPONSE_TYPE, error, null));
         abandon(error);
     }
 

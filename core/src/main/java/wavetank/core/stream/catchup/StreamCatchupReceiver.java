@@ -47,7 +47,7 @@ public final class StreamCatchupReceiver {
     /**
      * Id of the current request. Incrementing it invalidates the pending timers and the responses to earlier requests.
      */
-    private long session;
+    private long requestId;
 
     private long targetSeq;
     private long minApplied;
@@ -76,8 +76,8 @@ public final class StreamCatchupReceiver {
         attempts = 0;
         active = true;
         if (leader() == RaftView.NO_PEER) {
-            long expectedSession = ++session;
-            env.scheduler().schedule(LEADER_TIMEOUT, () -> onLeaderTimeout(expectedSession));
+            long expectedRequestId = ++requestId;
+            env.scheduler().schedule(LEADER_TIMEOUT, () -> onLeaderTimeout(expectedRequestId));
         } else {
             sendRequest();
         }
@@ -85,7 +85,7 @@ public final class StreamCatchupReceiver {
 
     public void stop() {
         active = false;
-        session++;
+        requestId++;
     }
 
     public void onSync(StreamSync message) {
@@ -97,7 +97,7 @@ public final class StreamCatchupReceiver {
     }
 
     private void onBatch(StreamSync.Batch batch) {
-        if (!active || batch.session() != session) {
+        if (!active || batch.requestId() != requestId) {
             return;
         }
         lastActivityAt = env.now();
@@ -111,7 +111,7 @@ public final class StreamCatchupReceiver {
         if (leader != RaftView.NO_PEER) {
             channel.send(
                     leader,
-                    new StreamSync.Ack(session, batch.size(), batch.messages().size()));
+                    new StreamSync.Ack(requestId, batch.size(), batch.messages().size()));
         }
     }
 
@@ -125,7 +125,7 @@ public final class StreamCatchupReceiver {
     }
 
     private void onEnd(StreamSync.End end) {
-        if (!active || end.session() != session) {
+        if (!active || end.requestId() != requestId) {
             return;
         }
         replica.store().skipTo(Math.min(end.lastSeq(), targetSeq));
@@ -137,8 +137,8 @@ public final class StreamCatchupReceiver {
         }
     }
 
-    private void onLeaderTimeout(long expectedSession) {
-        if (!active || expectedSession != session) {
+    private void onLeaderTimeout(long expectedRequestId) {
+        if (!active || expectedRequestId != requestId) {
             return;
         }
         if (leader() == RaftView.NO_PEER) {
@@ -161,14 +161,14 @@ public final class StreamCatchupReceiver {
         attempts++;
         requestedAt = env.now();
         lastActivityAt = -1;
-        long requestSession = ++session;
+        long sentRequestId = ++requestId;
         channel.send(
-                leader, new StreamSync.Request(requestSession, replica.store().lastSeq() + 1, targetSeq, minApplied));
-        env.scheduler().schedule(FIRST_MESSAGE_TIMEOUT, () -> checkProgress(requestSession));
+                leader, new StreamSync.Request(sentRequestId, replica.store().lastSeq() + 1, targetSeq, minApplied));
+        env.scheduler().schedule(FIRST_MESSAGE_TIMEOUT, () -> checkProgress(sentRequestId));
     }
 
-    private void checkProgress(long requestSession) {
-        if (!active || requestSession != session) {
+    private void checkProgress(long sentRequestId) {
+        if (!active || sentRequestId != requestId) {
             return;
         }
         long idleSince = lastActivityAt < 0 ? requestedAt : lastActivityAt;
@@ -176,7 +176,7 @@ public final class StreamCatchupReceiver {
         if (env.now() - idleSince >= timeout) {
             retry();
         } else {
-            env.scheduler().schedule(idleSince + timeout - env.now(), () -> checkProgress(requestSession));
+            env.scheduler().schedule(idleSince + timeout - env.now(), () -> checkProgress(sentRequestId));
         }
     }
 
@@ -185,10 +185,10 @@ public final class StreamCatchupReceiver {
             fail("catchup failed, too many retries");
             return;
         }
-        long expectedSession = ++session;
+        long expectedRequestId = ++requestId;
         long delay = Math.max(0, requestedAt + RETRY_INTERVAL - env.now());
         env.scheduler().schedule(delay, () -> {
-            if (active && expectedSession == session) {
+            if (active && expectedRequestId == requestId) {
                 sendRequest();
             }
         });

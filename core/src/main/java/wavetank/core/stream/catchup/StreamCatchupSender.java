@@ -31,7 +31,7 @@ public final class StreamCatchupSender {
         long nextSeq;
         long outstandingBytes;
         long outstandingMessages;
-        long acknowledged;
+        long acknowledgedSeq;
         long lastActivityAt;
         boolean ended;
 
@@ -41,7 +41,7 @@ public final class StreamCatchupSender {
         Session(long id, long firstSeq, long lastSeq, long now) {
             this.id = id;
             this.nextSeq = firstSeq;
-            this.acknowledged = firstSeq - 1;
+            this.acknowledgedSeq = firstSeq - 1;
             this.lastSeq = lastSeq;
             this.lastActivityAt = now;
         }
@@ -83,7 +83,7 @@ public final class StreamCatchupSender {
             raft.stepDown(-1, -1L);
             return;
         }
-        Session session = new Session(request.session(), request.firstSeq(), request.lastSeq(), env.now());
+        Session session = new Session(request.requestId(), request.firstSeq(), request.lastSeq(), env.now());
         sessions.put(peer, session);
         env.scheduler().schedule(ACTIVITY_TIMEOUT, () -> checkActivity(peer, session));
         send(peer, session);
@@ -91,13 +91,13 @@ public final class StreamCatchupSender {
 
     private void onAck(int peer, StreamSync.Ack ack) {
         Session session = sessions.get(peer);
-        if (session == null || session.id != ack.session()) {
+        if (session == null || session.id != ack.requestId()) {
             return;
         }
         session.lastActivityAt = env.now();
         session.outstandingBytes -= ack.bytes();
         session.outstandingMessages -= ack.messages();
-        session.acknowledged += ack.messages();
+        session.acknowledgedSeq += ack.messages();
         if (session.ended && session.outstandingMessages == 0) {
             sessions.remove(peer);
         } else if (!session.stalled) {
@@ -115,7 +115,7 @@ public final class StreamCatchupSender {
      */
     public long lag(int peer) {
         Session session = sessions.get(peer);
-        return session == null ? 0 : Math.max(1, session.lastSeq - session.acknowledged);
+        return session == null ? 0 : Math.max(1, session.lastSeq - session.acknowledgedSeq);
     }
 
     private void send(int peer, Session session) {

@@ -16,7 +16,7 @@ public sealed interface StreamSync {
      *
      * @param minApplied the log index that the leader must have applied before it responds
      */
-    record Request(long session, long firstSeq, long lastSeq, long minApplied) implements StreamSync {
+    record Request(long requestId, long firstSeq, long lastSeq, long minApplied) implements StreamSync {
         @Override
         public int size() {
             return 120;
@@ -24,10 +24,10 @@ public sealed interface StreamSync {
     }
 
     /** Messages in sequence order. Gaps between them are deleted messages. */
-    record Batch(long session, List<StoredMessage> messages, int size) implements StreamSync {}
+    record Batch(long requestId, List<StoredMessage> messages, int size) implements StreamSync {}
 
     /** The end of a catch-up. Sequences up to {@code lastSeq} that were not sent are deleted messages. */
-    record End(long session, long lastSeq) implements StreamSync {
+    record End(long requestId, long lastSeq) implements StreamSync {
         @Override
         public int size() {
             return 40;
@@ -35,7 +35,7 @@ public sealed interface StreamSync {
     }
 
     /** A follower's acknowledgment of the bytes and messages that it stored. */
-    record Ack(long session, int bytes, int messages) implements StreamSync {
+    record Ack(long requestId, int bytes, int messages) implements StreamSync {
         @Override
         public int size() {
             return 40;

@@ -33,10 +33,10 @@ final class StoreJournal {
         /** The removed message if the change is a single removal, otherwise null. */
         private final @Nullable StoredMessage removed;
 
-        /** Number of appended messages, starting at sequence {@link #appendedFrom}. */
+        /** Number of appended messages, starting at sequence {@link #firstAppendedSeq}. */
         private long appended;
 
-        private long appendedFrom;
+        private long firstAppendedSeq;
 
         /** The message removed after each append; empty for a series of appends only. */
         private List<StoredMessage> evicted = List.of();
@@ -67,12 +67,12 @@ final class StoreJournal {
         /** Returns whether appending this sequence continues the series. */
         private boolean canAppend(long seq) {
             boolean isAppendNext = evicted.isEmpty() || !endsWithAppend();
-            return isAppendNext && appended > 0 && appendedFrom + appended == seq;
+            return isAppendNext && appended > 0 && firstAppendedSeq + appended == seq;
         }
 
         /** Returns whether removing this sequence continues the series. */
         private boolean canRemove(long seq) {
-            return evicted.size() + 1 == appended && appendedFrom + appended - 1 != seq;
+            return evicted.size() + 1 == appended && firstAppendedSeq + appended - 1 != seq;
         }
 
         private void addEviction(StoredMessage message) {
@@ -99,7 +99,7 @@ final class StoreJournal {
 
     private final LongSupplier clock;
     private final Deque<Change> changes = new ArrayDeque<>(1);
-    private final SyncTimer syncs = new SyncTimer();
+    private final SyncTimer syncTimer = new SyncTimer();
 
     /**
      * Number of changes so far. {@code durableChanges} counts those on disk, and {@code writtenChanges} those on disk
@@ -131,10 +131,10 @@ final class StoreJournal {
             last.appended++;
             return;
         }
-        Change run = new Change(store.firstSeq(), store.lastSeq(), store.lastTimeMicros(), null);
-        run.appended = 1;
-        run.appendedFrom = message.seq();
-        changes.add(run);
+        Change series = new Change(store.firstSeq(), store.lastSeq(), store.lastTimeMicros(), null);
+        series.appended = 1;
+        series.firstAppendedSeq = message.seq();
+        changes.add(series);
     }
 
     /** Records a removal before it is made. */
@@ -161,12 +161,12 @@ final class StoreJournal {
      * Counts a change and returns whether it needs an undo record. It needs none if it is synced to disk immediately.
      */
     private boolean beginChange(boolean buffered, int bytes) {
-        boolean syncsEveryWrite = syncs.syncsEveryWrite();
-        if (syncsEveryWrite && totalChanges == durableChanges && !syncs.losesNextSync()) {
+        boolean syncsEveryWrite = syncTimer.syncsEveryWrite();
+        if (syncsEveryWrite && totalChanges == durableChanges && !syncTimer.losesNextSync()) {
             return false;
         }
         advanceToNow();
-        if (syncsEveryWrite && !syncs.losesNextSync()) {
+        if (syncsEveryWrite && !syncTimer.losesNextSync()) {
             markAllDurable(); // This sync also persists the writes that an earlier sync silently failed to persist.
             return false;
         }
@@ -191,7 +191,7 @@ final class StoreJournal {
         if (bufferedSince >= 0 && now >= bufferedSince + FLUSH_MICROS) {
             flush();
         }
-        if (syncs.poll(now, totalChanges > durableChanges)) {
+        if (syncTimer.poll(now, totalChanges > durableChanges)) {
             flush();
             durableChanges = totalChanges;
             changes.clear();
@@ -208,22 +208,22 @@ final class StoreJournal {
     /** Sets the sync schedule. */
     void setSyncSchedule(SyncSchedule schedule) {
         advanceToNow();
-        syncs.set(clock.getAsLong(), schedule);
+        syncTimer.set(clock.getAsLong(), schedule);
     }
 
     /** Makes the next {@code count} syncs report success without persisting anything. */
     void loseSyncs(int count) {
         advanceToNow();
-        syncs.loseNext(count);
+        syncTimer.loseNext(count);
     }
 
     void pauseSyncs() {
         advanceToNow();
-        syncs.pause();
+        syncTimer.pause();
     }
 
     void resumeSyncs() {
-        syncs.resume(clock.getAsLong());
+        syncTimer.resume(clock.getAsLong());
     }
 
     // ---- crash recovery

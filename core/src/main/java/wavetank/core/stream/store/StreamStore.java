@@ -34,10 +34,10 @@ public final class StreamStore {
 
     private StreamConfig config;
 
-    /** Ring buffer of the messages from {@link #base} on, with null for deleted ones. Its length is a power of two. */
+    /** Ring buffer of the messages from {@link #ringStartSeq} on, with null for deleted ones. Its length is a power of two. */
     private @Nullable StoredMessage[] ring = new StoredMessage[INITIAL_CAPACITY];
 
-    private long base = 1;
+    private long ringStartSeq = 1;
     private long lastSeq;
     private long firstSeq;
     private long messages;
@@ -198,7 +198,7 @@ public final class StreamStore {
         ring[slot(seq)] = null;
         subtractFromTotals(message);
         if (seq == firstSeq) {
-            advanceFirst();
+            advanceFirstSeq();
         }
     }
 
@@ -243,7 +243,7 @@ public final class StreamStore {
 
     /** Returns the message with the given sequence, or null. */
     public @Nullable StoredMessage get(long seq) {
-        return seq < base || seq > lastSeq ? null : ring[slot(seq)];
+        return seq < ringStartSeq || seq > lastSeq ? null : ring[slot(seq)];
     }
 
     /** Returns the first message at or after {@code seq} that matches any filter, or null. */
@@ -443,11 +443,11 @@ public final class StreamStore {
         return 0;
     }
 
-    private void advanceFirst() {
+    private void advanceFirstSeq() {
         while (firstSeq <= lastSeq && get(firstSeq) == null) {
             firstSeq++;
         }
-        base = firstSeq;
+        ringStartSeq = firstSeq;
     }
 
     private void enforceLimits() {
@@ -560,7 +560,7 @@ public final class StreamStore {
             }
             lastSeq = isTail ? seq - 1 : lastSeq;
         }
-        advanceFirst();
+        advanceFirstSeq();
         if (journal != null) {
             journal.markAllDurable();
         }
@@ -611,9 +611,9 @@ public final class StreamStore {
     private void undoRemove(StoredMessage message) {
         long seq = message.seq();
         if (messages == 0) {
-            base = seq;
+            ringStartSeq = seq;
         }
-        extendDownTo(Math.min(base, seq));
+        extendDownTo(Math.min(ringStartSeq, seq));
         ring[slot(seq)] = message;
         addToTotals(message);
     }
@@ -624,19 +624,19 @@ public final class StreamStore {
 
     private void ensureCapacity(long seq) {
         if (messages == 0) {
-            base = seq;
+            ringStartSeq = seq;
         }
-        if (seq - base >= ring.length) {
-            growRing(base, seq);
+        if (seq - ringStartSeq >= ring.length) {
+            growRing(ringStartSeq, seq);
         }
     }
 
     /** Extends the ring buffer downward to sequence {@code from}. */
     private void extendDownTo(long from) {
-        if (Math.max(lastSeq, base) - from >= ring.length) {
-            growRing(from, Math.max(lastSeq, base));
+        if (Math.max(lastSeq, ringStartSeq) - from >= ring.length) {
+            growRing(from, Math.max(lastSeq, ringStartSeq));
         }
-        base = from;
+        ringStartSeq = from;
     }
 
     private void growRing(long from, long to) {
@@ -645,7 +645,7 @@ public final class StreamStore {
             capacity <<= 1;
         }
         @Nullable StoredMessage[] larger = new StoredMessage[capacity];
-        for (long s = base; s <= lastSeq; s++) {
+        for (long s = ringStartSeq; s <= lastSeq; s++) {
             larger[(int) (s & (capacity - 1))] = ring[slot(s)];
         }
         ring = larger;

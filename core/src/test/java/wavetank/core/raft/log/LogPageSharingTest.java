@@ -66,7 +66,7 @@ class LogPageSharingTest {
             case APPEND_DIFFERENT_COMMIT -> append(log, 0, edit.amount);
             case TRUNCATE -> log.truncateAfter(Math.max(0, log.last() - edit.amount));
             case COMPACT -> log.compactTo(log.first() + edit.amount);
-            case LOSE_UNSYNCED -> log.loseUnsynced(log.unsyncedCount() * edit.amount / MAX_AMOUNT);
+            case LOSE_UNSYNCED -> log.discardUnsyncedWrites(log.unsyncedCount() * edit.amount / MAX_AMOUNT);
             case COPY -> group[member] = group[edit.amount % MEMBERS].copy();
         }
     }

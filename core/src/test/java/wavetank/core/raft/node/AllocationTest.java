@@ -40,12 +40,12 @@ class AllocationTest {
         }
 
         private void deliver() {
-            boolean busy = true;
-            while (busy) {
-                busy = false;
+            boolean deliveredAny = true;
+            while (deliveredAny) {
+                deliveredAny = false;
                 for (int i = 0; i < NODES; i++) {
                     while (mailboxes[i].unread > 0) {
-                        busy = true;
+                        deliveredAny = true;
                         events++;
                         nodes[i].step(now, mailboxes[i].take(), mailboxes[i]);
                         applyCommitted(nodes[i], mailboxes[i]);
@@ -75,7 +75,7 @@ class AllocationTest {
         }
 
         /** Replicates entries, sends heartbeats, then lets the next peer win an election. */
-        private void round(int leader) {
+        private void runRound(int leader) {
             for (int i = 0; i < 200; i++) {
                 propose(leader);
             }
@@ -233,13 +233,13 @@ class AllocationTest {
         int leader = 0;
         assertThat(group.nodes[0].isLeader()).isTrue();
         for (int round = 0; round < 20; round++) {
-            group.round(leader);
+            group.runRound(leader);
             leader = (leader + 1) % NODES;
         }
         group.events = 0;
         long before = threads.getCurrentThreadAllocatedBytes();
         while (group.events < 100_000) {
-            group.round(leader);
+            group.runRound(leader);
             leader = (leader + 1) % NODES;
         }
         long bytes = threads.getCurrentThreadAllocatedBytes() - before;

@@ -25,12 +25,12 @@ final class DiskScriptCommands implements InteractionRunner.CommandSet {
     }
 
     @Override
-    public boolean execute(String verb, List<String> args) {
-        switch (verb) {
+    public boolean execute(String command, List<String> args) {
+        switch (command) {
             case "ondisk" -> appendEntries(disk(args.get(0)), args.subList(1, args.size()));
             case "term" -> setTerm(disk(args.get(0)), Long.parseLong(args.get(1)));
             case "wipe" -> args.forEach(name -> wipe(disk(name)));
-            case "lose" -> disk(args.get(0)).loseAfter(Long.parseLong(args.get(2)));
+            case "lose" -> disk(args.get(0)).loseEntriesAfter(Long.parseLong(args.get(2)));
             case "losevote" -> args.forEach(name -> disk(name).loseTermAndVote());
             case "losesnapshot" -> args.forEach(name -> disk(name).loseSnapshot());
             case "corruptsnapshot" -> args.forEach(name -> disk(name).corruptSnapshot());
@@ -88,16 +88,19 @@ final class DiskScriptCommands implements InteractionRunner.CommandSet {
     }
 
     /** {@code power off n1 [lose | keep | prefix | torn]} cuts the power, with the given policy for unsynced writes. */
-    private void powerOff(String name, String unsynced) {
+    private void powerOff(String name, String unsyncedWritePolicy) {
         RaftHarness group = context.harness();
         int id = context.id(name);
         if (group.server(id).isUp()) {
             group.kill(id);
             context.printTrace();
         }
-        long draw = group.random.bits(RandomStream.DISK, id, group.now, 0);
-        long lost =
-                disk(name).powerOff(group.now, UnsyncedWritePolicy.valueOf(unsynced.toUpperCase(Locale.ROOT)), draw);
+        long randomBits = group.random.bits(RandomStream.DISK, id, group.now, 0);
+        long lost = disk(name)
+                .powerOff(
+                        group.now,
+                        UnsyncedWritePolicy.valueOf(unsyncedWritePolicy.toUpperCase(Locale.ROOT)),
+                        randomBits);
         context.print(RaftHarness.name(id) + " loses power, entries lost: " + lost);
     }
 

@@ -128,7 +128,7 @@ class ElectionHandlerTest {
     }
 
     @Test
-    void leaderThatHasNotAppliedEverythingStaysUnannounced() {
+    void leaderDoesNotAnnounceLeadershipUntilAllEntriesAreApplied() {
         NodeFixture fixture = new NodeFixture()
                 .log(0, 1)
                 .holdApplies()
@@ -345,7 +345,7 @@ class ElectionHandlerTest {
     }
 
     @Test
-    void preferredLeaderCampaignsImmediatelyAndReportsLosingToAnotherNode() {
+    void preferredLeaderCampaignsImmediatelyAndNotifiesStateMachineIfAnotherNodeWins() {
         NodeFixture fixture = new NodeFixture().started().call((node, out) -> node.campaignImmediately(0));
         assertThat(fixture.node().deadline()).isEqualTo(50_000);
         fixture.recordEffects().receive(new AppendEntry(2, 1, 0, 0, 0, EntryBatch.EMPTY));

@@ -115,7 +115,7 @@ class FileCorruptionTest {
     }
 
     @Test
-    void textbookDiscardsCorruptLog() {
+    void textbookProfileDiscardsCorruptLog() {
         NodeFixture fixture = new NodeFixture().profile(TEXTBOOK).recovering().log(4, 1, 1, 1, 1, 1);
         fixture.storage.corruptLog(new FileCorruption.TornTail(), CONSTANT_RANDOM_HALF);
         fixture.started();
@@ -213,7 +213,7 @@ class FileCorruptionTest {
     }
 
     @Test
-    void textbookDetectsCorruptPeerFileAndDiscardsLog() {
+    void textbookProfileDetectsCorruptPeerFileAndDiscardsLog() {
         NodeFixture fixture = new NodeFixture().profile(TEXTBOOK).recovering().log(1, 1, 1);
         fixture.storage.corruptPeers(new FileCorruption.BitFlips(1, 0), () -> 0);
         assertThat(fixture.started().node().clusterSize()).isEqualTo(3);

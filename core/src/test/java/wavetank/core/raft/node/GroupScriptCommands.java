@@ -31,8 +31,8 @@ final class GroupScriptCommands implements InteractionRunner.CommandSet {
     }
 
     @Override
-    public boolean execute(String verb, List<String> args) {
-        switch (verb) {
+    public boolean execute(String command, List<String> args) {
+        switch (command) {
             case "group" -> createGroup(args);
             case "elected" -> elect(context.id(args.get(0)));
             case "start" -> forEachServer(args, harness()::start);
@@ -43,21 +43,21 @@ final class GroupScriptCommands implements InteractionRunner.CommandSet {
             case "run" -> harness().run(InteractionContext.parseDuration(args.get(0)));
             case "until" -> runUntilLeader(args);
             default -> {
-                return executeRaftCommand(verb, args);
+                return executeRaftCommand(command, args);
             }
         }
         return true;
     }
 
-    private boolean executeRaftCommand(String verb, List<String> args) {
-        switch (verb) {
+    private boolean executeRaftCommand(String command, List<String> args) {
+        switch (command) {
             case "propose" ->
                 harness()
                         .propose(
                                 context.id(args.get(0)),
                                 args.subList(1, args.size()).toArray(new String[0]));
-            case "batch" -> batch(args);
-            case "load" -> load(args);
+            case "batch" -> proposeBatch(args);
+            case "load" -> generateLoad(args);
             case "stepdown" -> stepDown(args);
             case "campaign" -> forEachServer(args, id -> call(id, node -> node.campaignImmediately(harness().now)));
             case "campaignsoon" -> forEachServer(args, id -> call(id, node -> node.campaign(harness().now)));
@@ -66,20 +66,20 @@ final class GroupScriptCommands implements InteractionRunner.CommandSet {
             case "remove" -> changeMembership(args, false);
             case "peers" -> setKnownPeers(args);
             default -> {
-                return executeApplyCommand(verb, args);
+                return executeApplyCommand(command, args);
             }
         }
         return true;
     }
 
-    private boolean executeApplyCommand(String verb, List<String> args) {
-        switch (verb) {
+    private boolean executeApplyCommand(String command, List<String> args) {
+        switch (command) {
             case "hold" -> forEachServer(args, id -> harness().holdApplies(id, true));
             case "release" -> forEachServer(args, id -> harness().holdApplies(id, false));
             case "applyto" -> harness().applyUpTo(context.id(args.get(0)), Long.parseLong(args.get(1)));
             case "pause" -> forEachServer(args, id -> call(id, node -> node.pauseApply(harness().now, sink(id))));
             case "resume" -> forEachServer(args, id -> call(id, node -> node.resumeApply(harness().now, sink(id))));
-            case "replay" -> forEachServer(args, this::replay);
+            case "replay" -> forEachServer(args, this::replaySnapshot);
             case "snapshot" -> forEachServer(args, this::snapshot);
             default -> {
                 return false;
@@ -164,20 +164,20 @@ final class GroupScriptCommands implements InteractionRunner.CommandSet {
     // ---- proposals and leadership
 
     /** {@code batch n1 remove:n3 x} makes leader n1 append those entries as one batch. */
-    private void batch(List<String> args) {
+    private void proposeBatch(List<String> args) {
         int id = context.id(args.get(0));
         EntryBatch entries = MessageSyntax.parseEntries(args.subList(1, args.size()));
         call(id, node -> node.proposeBatch(harness().now, node.term(), entries, sink(id)));
     }
 
     /** {@code load n1 100 1024 20ms} proposes 100 operations of 1024 bytes, 20 ms apart. */
-    private void load(List<String> args) {
+    private void generateLoad(List<String> args) {
         int id = context.id(args.get(0));
         int size = Integer.parseInt(args.get(2));
-        long pause = InteractionContext.parseDuration(args.get(3));
+        long interval = InteractionContext.parseDuration(args.get(3));
         for (int i = 0; i < Integer.parseInt(args.get(1)); i++) {
             call(id, node -> node.forward(harness().now, new TestOperation("x", size), sink(id)));
-            harness().run(pause);
+            harness().run(interval);
         }
     }
 
@@ -190,14 +190,14 @@ final class GroupScriptCommands implements InteractionRunner.CommandSet {
     // ---- membership
 
     /** {@code add n4} and {@code remove n2} propose on the leader; {@code remove n2 at n1} proposes on n1. */
-    private void changeMembership(List<String> args, boolean adds) {
+    private void changeMembership(List<String> args, boolean isAddition) {
         int peer = context.id(args.get(0));
         int proposer = args.size() > 2 ? context.id(args.get(2)) : context.leader();
-        if (adds) {
+        if (isAddition) {
             harness().join(peer, harness().node(proposer).peers() | PeerSets.of(peer));
         }
         call(proposer, node -> {
-            MembershipResult result = adds
+            MembershipResult result = isAddition
                     ? node.proposeAddPeer(harness().now, peer, sink(proposer))
                     : node.proposeRemovePeer(harness().now, peer, sink(proposer));
             context.print(result + (result.error().isEmpty() ? "" : ": " + result.error()));
@@ -230,7 +230,7 @@ final class GroupScriptCommands implements InteractionRunner.CommandSet {
     }
 
     /** Pauses applying on the node and makes its state machine restore the node's snapshot. */
-    private void replay(int id) {
+    private void replaySnapshot(int id) {
         call(id, node -> node.drainAndReplaySnapshot(harness().now, sink(id)));
     }
 }

@@ -26,7 +26,7 @@ final class HarnessSafetyChecker {
     private final Map<String, Integer> votes = new HashMap<>();
     private final Map<LogPosition, EntryRecord> entries = new HashMap<>();
     private final Map<Long, EntryRecord> committed = new HashMap<>();
-    private final Map<Long, Long> configurations = new HashMap<>();
+    private final Map<Long, Long> peerSetsByIndex = new HashMap<>();
 
     /** The term in which each index was first committed. */
     private final Map<Long, Long> commitTerms = new HashMap<>();
@@ -146,7 +146,7 @@ final class HarnessSafetyChecker {
         Integer other = leaders.putIfAbsent(node.term(), server.id);
         ensure(other == null || other == server.id, "election safety", server, "term " + node.term());
         if (observed.role != Role.LEADER || observed.leaderTerm != node.term()) {
-            checkCompleteness(server, node);
+            checkLeaderCompleteness(server, node);
         } else {
             boolean retained = observed.leaderLastIndex <= node.snapshotIndex()
                     || node.termAt(observed.leaderLastIndex) == observed.leaderLastTerm;
@@ -157,7 +157,7 @@ final class HarnessSafetyChecker {
         observed.leaderLastTerm = node.lastTerm();
     }
 
-    private void checkCompleteness(RaftHarness.Server server, RaftNode node) {
+    private void checkLeaderCompleteness(RaftHarness.Server server, RaftNode node) {
         for (long index = node.snapshotIndex() + 1; index <= highestCommitted; index++) {
             EntryRecord expected = committed.get(index);
             boolean committedInEarlierTerm = expected != null && commitTerms.getOrDefault(index, 0L) < node.term();
@@ -176,7 +176,7 @@ final class HarnessSafetyChecker {
         for (long index = Math.max(observed.commit, node.snapshotIndex()) + 1; index <= node.commit(); index++) {
             EntryRecord local = entryAt(server, index);
             EntryRecord other = committed.putIfAbsent(index, local);
-            configurations.put(index, peersAfter(index, local.entries));
+            peerSetsByIndex.put(index, peersAfter(index, local.entries));
             commitTerms.putIfAbsent(index, node.term());
             ensure(
                     other == null || other.equals(local),
@@ -250,7 +250,7 @@ final class HarnessSafetyChecker {
 
     /** Returns the peer set at a committed index, as recorded when a member committed it. */
     private long committedPeers(long index) {
-        return index == 0 ? harness.initialPeers : configurations.getOrDefault(index, 0L);
+        return index == 0 ? harness.initialPeers : peerSetsByIndex.getOrDefault(index, 0L);
     }
 
     private static long applyChange(long peers, EntryBatch batch) {

@@ -17,8 +17,8 @@ final class InspectionScriptCommands implements InteractionRunner.CommandSet {
     }
 
     @Override
-    public boolean execute(String verb, List<String> args) {
-        switch (verb) {
+    public boolean execute(String command, List<String> args) {
+        switch (command) {
             case "trace" -> context.harness().tracing = args.get(0).equals("on");
             case "messages" -> traceMessages(args.get(0));
             case "show" -> show(args);

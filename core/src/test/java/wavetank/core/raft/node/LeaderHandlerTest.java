@@ -185,7 +185,7 @@ class LeaderHandlerTest {
     }
 
     @Test
-    void followerBehindTheLogIsSentTheSnapshotAndItsPeerSet() {
+    void followerThatNeedsCompactedEntriesIsSentSnapshotAndPeerSet() {
         NodeFixture fixture = new NodeFixture().leading().propose("a").acknowledge(2);
         fixture.call((node, out) -> node.snapshot(0, new TextSnapshot("two"), false, out))
                 .propose("b")
@@ -231,17 +231,17 @@ class LeaderHandlerTest {
     }
 
     @Test
-    void stepDownIgnoresAPreferredPeerThatIsOfflineOrSilent() {
+    void stepDownIgnoresPreferredPeerThatIsOfflineOrUnresponsive() {
         NodeFixture offline = new NodeFixture().leading().acknowledge(0).recordEffects();
         offline.call((node, out) -> node.stepDown(offline.now(), 0, 0b100, out));
         assertThat(offline.effects()).contains("-> all append [transfer(2)] term=1 prev=1:1 commit=1");
-        NodeFixture silent = new NodeFixture().leading().recordEffects();
-        silent.call((node, out) -> node.stepDown(silent.now(), 0, -1L, out));
-        assertThat(silent.effects()).contains("-> all append [transfer(2)] term=1 prev=1:1 commit=1");
+        NodeFixture unresponsive = new NodeFixture().leading().recordEffects();
+        unresponsive.call((node, out) -> node.stepDown(unresponsive.now(), 0, -1L, out));
+        assertThat(unresponsive.effects()).contains("-> all append [transfer(2)] term=1 prev=1:1 commit=1");
     }
 
     @Test
-    void stepDownWithoutAHealthyPeerOnlyStepsDown() {
+    void stepDownWithoutHealthyPeerDoesNotTransferLeadership() {
         NodeFixture fixture = new NodeFixture().leading().advanceMillis(3_000).recordEffects();
         fixture.call((node, out) -> node.stepDown(fixture.now(), NO_PEER, -1L, out));
         assertThat(fixture.effects()).containsExactly("does not lead in term 1", "election in 4000 ms");

@@ -97,7 +97,7 @@ class MembershipHandlerTest {
     }
 
     @Test
-    void nodeWithOwnPendingChangeDoesNotCampaign() {
+    void nodeWhoseOwnRemovalIsPendingDoesNotCampaign() {
         NodeFixture fixture = new NodeFixture().log(0, 1).started();
         fixture.receive(new AppendEntry(2, 1, 0, 1, 1, EntryBatch.of(new Entry.RemovePeer(NodeFixture.SELF))));
         fixture.recordEffects().electionTimeout();

@@ -39,7 +39,7 @@ class MembershipReconcilerTest {
     }
 
     @Test
-    void removesSurplusPeersOneAtATime() {
+    void removesPeersOutsideDesiredSetOneAtATime() {
         NodeFixture fixture = leaderWithDesiredPeers(0b010).advanceMillis(1000);
         assertThat(fixture.node().peers()).isEqualTo(0b110);
         fixture.advanceMillis(1000);
@@ -68,7 +68,7 @@ class MembershipReconcilerTest {
     }
 
     @Test
-    void surplusLeaderTransfersLeadershipInsteadOfRemovingItself() {
+    void leaderOutsideDesiredSetTransfersLeadershipInsteadOfRemovingItself() {
         NodeFixture fixture =
                 leaderWithDesiredPeers(0b101).acknowledge(2).recordEffects().advanceMillis(1000);
         assertThat(fixture.node().role()).isEqualTo(Role.FOLLOWER);
@@ -102,10 +102,10 @@ class MembershipReconcilerTest {
      */
     @ParameterizedTest
     @CsvSource({"true, 5", "false, 0"})
-    void joiningPeerAcknowledgesOnlyAfterApplyingInitialState(boolean applies, long ackedIndex) {
+    void joiningPeerAcknowledgesOnlyAfterApplyingInitialState(boolean autoApply, long ackedIndex) {
         NodeFixture fixture =
                 new NodeFixture().profile(TEXTBOOK).peers(0b100, 1).scaleUp();
-        (applies ? fixture : fixture.holdApplies()).started().advanceMillis(20_000);
+        (autoApply ? fixture : fixture.holdApplies()).started().advanceMillis(20_000);
         for (long index = 0; index < 5; index++) {
             fixture.recordEffects();
             fixture.receive(new AppendEntry(
@@ -115,7 +115,7 @@ class MembershipReconcilerTest {
     }
 
     @Test
-    void returningPeerIsAddedOnceRecovered() {
+    void nonMemberIsAddedOnlyAfterRecoveringFromLogLoss() {
         NodeFixture fixture = new NodeFixture().profile(TEXTBOOK).leading();
         fixture.receive(new AppendResponse(4, fixture.node().term(), 0, true, 0));
         assertThat(fixture.node().peers()).isEqualTo(0b111);

@@ -55,7 +55,7 @@ class NodeRecoveryTest {
     @Test
     void powerLossDropsLogTailButKeepsVote() {
         NodeFixture fixture = new NodeFixture().voted(4, 2).log(0, 1, 1, 4);
-        fixture.storage.loseAfter(1);
+        fixture.storage.loseEntriesAfter(1);
         fixture.started();
         assertThat(fixture.node().lastIndex()).isEqualTo(1);
         assertThat(fixture.node().votedFor()).isEqualTo(2);

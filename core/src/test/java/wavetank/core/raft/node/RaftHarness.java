@@ -127,7 +127,7 @@ final class RaftHarness {
     boolean scaleUp;
     boolean tracing;
     private long sequence;
-    private long lossDraws;
+    private long lossDrawCount;
 
     RaftHarness(
             long seed, int members, int clusterSize, boolean startWithAllPeersKnown, int spares, RaftTimings timings) {
@@ -264,7 +264,8 @@ final class RaftHarness {
     }
 
     private boolean isLost(int from, int to) {
-        return lossProbability > 0 && random.unit(RandomStream.NEMESIS, from, to, lossDraws++) < lossProbability;
+        return lossProbability > 0
+                && random.uniformDouble(RandomStream.NEMESIS, from, to, lossDrawCount++) < lossProbability;
     }
 
     private void broadcast(Server from, Supplier<Message> factory) {

@@ -25,8 +25,8 @@ import wavetank.core.raft.log.EntryBatch;
 class RaftProfileTest {
     private static final EntryBatch PEERS = EntryBatch.of(new Entry.PeerState(0b111, 3));
 
-    private static NodeFixture fixtureFor(RaftProfile version) {
-        return new NodeFixture().profile(version);
+    private static NodeFixture fixtureFor(RaftProfile profile) {
+        return new NodeFixture().profile(profile);
     }
 
     private static RaftProfile profileNamed(String name) {
@@ -49,8 +49,8 @@ class RaftProfileTest {
 
     // ---- corrupt snapshot
 
-    private static NodeFixture startWithCorruptSnapshot(RaftProfile version) {
-        NodeFixture fixture = fixtureFor(version).recovering().snapshot(5, 2).log(7, 2, 2);
+    private static NodeFixture startWithCorruptSnapshot(RaftProfile profile) {
+        NodeFixture fixture = fixtureFor(profile).recovering().snapshot(5, 2).log(7, 2, 2);
         fixture.storage.corruptSnapshot();
         return fixture.started();
     }
@@ -185,15 +185,15 @@ class RaftProfileTest {
 
     // ---- membership changes: textbook
 
-    private static NodeFixture elected(RaftProfile version) {
-        NodeFixture fixture = fixtureFor(version).started().electionTimeout();
+    private static NodeFixture newlyElectedLeader(RaftProfile profile) {
+        NodeFixture fixture = fixtureFor(profile).started().electionTimeout();
         return fixture.receive(new RaftMessage.VoteResponse(2, fixture.node().term(), true, false));
     }
 
     @Test
     void textbookLeaderDefersChangesUntilFirstCommit() {
-        assertThat(remove(elected(V2_14_5), 0)).isEqualTo(MembershipResult.PROPOSED);
-        NodeFixture fixture = elected(TEXTBOOK);
+        assertThat(remove(newlyElectedLeader(V2_14_5), 0)).isEqualTo(MembershipResult.PROPOSED);
+        NodeFixture fixture = newlyElectedLeader(TEXTBOOK);
         assertThat(remove(fixture, 0)).isEqualTo(MembershipResult.IN_PROGRESS);
         fixture.acknowledge(2);
         assertThat(remove(fixture, 0)).isEqualTo(MembershipResult.PROPOSED);

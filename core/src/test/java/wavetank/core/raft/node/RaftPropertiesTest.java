@@ -24,7 +24,7 @@ import wavetank.core.raft.RaftView;
  */
 class RaftPropertiesTest {
     /** The kinds of random action. */
-    enum Kind {
+    enum ActionKind {
         KILL,
         KILL_WHILE_WRITING,
         START,
@@ -53,7 +53,7 @@ class RaftPropertiesTest {
      * @param argument a second server, a peer set, a count or a loss rate, depending on the action
      * @param millis how long the group runs afterwards
      */
-    record Step(Kind kind, int serverChoice, int argument, int millis) {}
+    record Step(ActionKind kind, int serverChoice, int argument, int millis) {}
 
     @Property(tries = 120, shrinking = ShrinkingMode.BOUNDED)
     void invariantsHoldWithFixedMembership(
@@ -217,24 +217,25 @@ class RaftPropertiesTest {
 
     @Provide
     Arbitrary<List<Step>> plans() {
-        return steps(Arbitraries.of(Kind.class)).list().ofMinSize(5).ofMaxSize(40);
+        return steps(Arbitraries.of(ActionKind.class)).list().ofMinSize(5).ofMaxSize(40);
     }
 
     @Provide
     Arbitrary<List<Step>> longPlans() {
-        return steps(Arbitraries.of(Kind.class)).list().ofMinSize(20).ofMaxSize(80);
+        return steps(Arbitraries.of(ActionKind.class)).list().ofMinSize(20).ofMaxSize(80);
     }
 
     /** Generates plans without membership changes. */
     @Provide
     Arbitrary<List<Step>> fixedMembershipPlans() {
-        return steps(Arbitraries.of(Kind.class).filter(kind -> kind != Kind.ADD && kind != Kind.REMOVE))
+        return steps(Arbitraries.of(ActionKind.class)
+                        .filter(kind -> kind != ActionKind.ADD && kind != ActionKind.REMOVE))
                 .list()
                 .ofMinSize(5)
                 .ofMaxSize(30);
     }
 
-    private static Arbitrary<Step> steps(Arbitrary<Kind> kinds) {
+    private static Arbitrary<Step> steps(Arbitrary<ActionKind> kinds) {
         Arbitrary<Integer> millis = Arbitraries.oneOf(List.of(
                 Arbitraries.integers().between(0, 50),
                 Arbitraries.integers().between(50, 2_000),

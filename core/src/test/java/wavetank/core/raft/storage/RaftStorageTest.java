@@ -102,7 +102,7 @@ class RaftStorageTest {
     }
 
     @Test
-    void keepsSyncPhaseAcrossShortPause() {
+    void shortPauseDoesNotShiftSyncTimes() {
         storage.setSyncSchedule(0, new SyncSchedule(10 * SECOND, 2 * MINUTE));
         append(SECOND, 1);
         storage.pauseSyncs(SECOND);

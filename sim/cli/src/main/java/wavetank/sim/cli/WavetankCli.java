@@ -33,7 +33,7 @@ import wavetank.sim.cli.support.CliConsole;
 /** The command-line interface, independent of the process so that tests can call it. */
 public final class WavetankCli {
     /** Commands that describe the other commands and therefore need all of them registered. */
-    private static final Set<String> META_COMMANDS = Set.of("completion", "help");
+    private static final Set<String> COMMANDS_THAT_LIST_OTHERS = Set.of("completion", "help");
 
     /** Commands that stop option parsing at the first unrecognized argument and pass the rest on. */
     private static final Set<String> PASS_THROUGH_COMMANDS = Set.of("nats", "explain", "ctl");
@@ -65,7 +65,7 @@ public final class WavetankCli {
 
     /** Runs a command line and returns its exit status. Errors are printed to stderr rather than thrown. */
     public static int run(List<String> args, CliConsole console) {
-        if (isPlainRun(args)) {
+        if (isRunWithoutOptions(args)) {
             return new ErrorHandler(console, () -> false)
                     .execute(() -> new RunCommand(console).run(args.subList(1, args.size())));
         }
@@ -81,7 +81,7 @@ public final class WavetankCli {
      * Returns whether the command is {@code run} without options. That case bypasses picocli, whose initialization
      * would add about 10% to the duration of a short run.
      */
-    private static boolean isPlainRun(List<String> args) {
+    private static boolean isRunWithoutOptions(List<String> args) {
         return args.size() > 1
                 && args.get(0).equals("run")
                 && args.stream().noneMatch(arg -> arg.startsWith("-") || arg.startsWith("@"));
@@ -98,7 +98,8 @@ public final class WavetankCli {
      */
     private static Collection<String> requiredCommands(List<String> args) {
         Set<String> all = commandFactories().keySet();
-        boolean isSingleCommand = !args.isEmpty() && all.contains(args.get(0)) && !META_COMMANDS.contains(args.get(0));
+        boolean isSingleCommand =
+                !args.isEmpty() && all.contains(args.get(0)) && !COMMANDS_THAT_LIST_OTHERS.contains(args.get(0));
         return isSingleCommand ? args.subList(0, 1) : all;
     }
 
@@ -113,11 +114,11 @@ public final class WavetankCli {
             commandLine.addSubcommand(name, command);
         }
         commandLine.setColorScheme(CommandLine.Help.defaultColorScheme(console.hasColor() ? Ansi.ON : Ansi.OFF));
-        commandLine.setOut(printer(console));
+        commandLine.setOut(stdoutWriter(console));
         return commandLine;
     }
 
-    private static PrintWriter printer(CliConsole console) {
+    private static PrintWriter stdoutWriter(CliConsole console) {
         return new PrintWriter(new SinkWriter(console.out()), true);
     }
 }

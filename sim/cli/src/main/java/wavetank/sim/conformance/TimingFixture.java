@@ -97,7 +97,7 @@ final class TimingFixture {
 
     private void settle() {
         cluster.startAll();
-        runUntil(() -> hasMetaGroupAllPeers() && cluster.haveAllServersReported());
+        runUntil(() -> metaGroupHasAllPeers() && cluster.haveAllServersReported());
         SimServer firstServer = cluster.servers().get(0);
         request(firstServer, "$JS.API.STREAM.CREATE." + STREAM, CREATE_STREAM);
         runUntil(() -> streamLeader() != null);
@@ -106,7 +106,7 @@ final class TimingFixture {
         advance(SETTLE_TIME + randomBelow(LONGEST_TIMER_PERIOD, 0));
     }
 
-    private boolean hasMetaGroupAllPeers() {
+    private boolean metaGroupHasAllPeers() {
         SimServer leader = metaLeader();
         ServerInspector inspector = leader == null ? null : leader.inspectorOrNull();
         RaftView meta = inspector == null ? null : inspector.meta();
@@ -333,19 +333,19 @@ final class TimingFixture {
      * Starts publishing 1 KiB messages at a fixed rate without waiting for acknowledgments. Returns a handle that stops
      * it.
      */
-    Runnable publishSteadily(SimServer server, int perSecond) {
+    Runnable publishAtFixedRate(SimServer server, int perSecond) {
         SimClient client = cluster.connect(server, ACCOUNT, "app");
-        SteadyPublisher publisher = new SteadyPublisher(client, SECOND / perSecond);
+        FixedRatePublisher publisher = new FixedRatePublisher(client, SECOND / perSecond);
         publisher.scheduleNext();
         return publisher::stop;
     }
 
-    private final class SteadyPublisher {
+    private final class FixedRatePublisher {
         private final SimClient client;
         private final long interval;
         private boolean stopped;
 
-        SteadyPublisher(SimClient client, long interval) {
+        FixedRatePublisher(SimClient client, long interval) {
             this.client = client;
             this.interval = interval;
         }

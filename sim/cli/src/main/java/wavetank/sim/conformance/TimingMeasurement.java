@@ -71,69 +71,71 @@ public record TimingMeasurement(
 
     /** All measurements, in the order in which the real samples were recorded. */
     public static final List<TimingMeasurement> ALL = List.of(
-            untilAdvisory(
+            timeToLeaderAdvisory(
                     "a-T3",
                     "stream leader killed, new leader",
                     3,
                     "a-kill-stream-leader-T3",
                     TimingTrials::killStreamLeader),
-            untilAdvisory(
+            timeToLeaderAdvisory(
                     "a-T5",
                     "stream leader killed, new leader",
                     5,
                     "a-kill-stream-leader-T5",
                     TimingTrials::killStreamLeader),
-            untilAdvisory(
+            timeToLeaderAdvisory(
                     "b-T3", "meta leader killed, new leader", 3, "b-kill-meta-leader-T3", TimingTrials::killMetaLeader),
-            untilAdvisory(
+            timeToLeaderAdvisory(
                     "b-T5", "meta leader killed, new leader", 5, "b-kill-meta-leader-T5", TimingTrials::killMetaLeader),
-            untilAdvisory(
+            timeToLeaderAdvisory(
                             "c-T3",
                             "stream step-down, new leader",
                             3,
                             "c-stream-step-down-T3",
                             TimingTrials::stepDownStream)
                     .withLoad(MachineLoad.BUSY),
-            untilAdvisory(
+            timeToLeaderAdvisory(
                             "c-T5",
                             "stream step-down, new leader",
                             5,
                             "c-stream-step-down-T5",
                             TimingTrials::stepDownStream)
                     .withLoad(MachineLoad.BUSY),
-            untilAdvisory("d-T3", "meta step-down, new leader", 3, "d-meta-step-down-T3", TimingTrials::stepDownMeta)
+            timeToLeaderAdvisory(
+                            "d-T3", "meta step-down, new leader", 3, "d-meta-step-down-T3", TimingTrials::stepDownMeta)
                     .withLoad(MachineLoad.BUSY),
-            untilAdvisory(
+            timeToLeaderAdvisory(
                             "d-T3q",
                             "meta step-down, new leader",
                             3,
                             "d-meta-step-down-quiet-T3",
                             TimingTrials::stepDownMeta)
                     .withLoad(MachineLoad.QUIET),
-            untilAdvisory("d-T5", "meta step-down, new leader", 5, "d-meta-step-down-T5", TimingTrials::stepDownMeta)
+            timeToLeaderAdvisory(
+                            "d-T5", "meta step-down, new leader", 5, "d-meta-step-down-T5", TimingTrials::stepDownMeta)
                     .withLoad(MachineLoad.BUSY),
-            untilAdvisory(
+            timeToLeaderAdvisory(
                             "e-T3",
                             "consumer step-down, new leader",
                             3,
                             "e-consumer-step-down-T3",
                             TimingTrials::stepDownConsumer)
                     .withLoad(MachineLoad.BUSIEST),
-            untilAdvisory(
+            timeToLeaderAdvisory(
                             "e-T3q",
                             "consumer step-down, new leader",
                             3,
                             "e-consumer-step-down-quiet-T3",
                             TimingTrials::stepDownConsumer)
                     .withLoad(MachineLoad.QUIET),
-            untilAdvisory(
+            timeToLeaderAdvisory(
                             "e-T5",
                             "consumer step-down, new leader",
                             5,
                             "e-consumer-step-down-T5",
                             TimingTrials::stepDownConsumer)
                     .withLoad(MachineLoad.BUSY),
-            untilAdvisory(
+            timeToLeaderAdvisory(
                             "e-T5q",
                             "consumer step-down, new leader",
                             5,
@@ -154,7 +156,7 @@ public record TimingMeasurement(
                     MachineLoad.ANY,
                     1,
                     new SampleSource(List.of("f-stream-peer-remove-any-time-T5"), "replacement_current_ms", "0"),
-                    single(TimingTrials::peerRemoveAtAnyTime),
+                    asTrial(TimingTrials::peerRemoveAtAnyTime),
                     note("f-0any")),
             peerRemove("f-10k", 10_000, 10, PEER_REMOVE_SAMPLES),
             peerRemove("f-100k", 100_000, 100, PEER_REMOVE_SAMPLES),
@@ -164,33 +166,33 @@ public record TimingMeasurement(
                     50,
                     "g2-follower-restart-while-publishing-T3",
                     "g2-follower-restart-while-publishing-other-T3"),
-            quorum(
+            quorumMeasurement(
                     "k",
                     "both followers killed, quorum lost",
                     "k-leader-loses-quorum-T3",
                     "quorum_lost_advisory_ms",
                     TimingTrials::loseQuorum),
-            quorum(
+            quorumMeasurement(
                     "l",
                     "both followers back, stream leader",
                     "l-quorum-returns-T3",
                     "both_followers_started_to_stream_leader_ms",
                     TimingTrials::regainQuorum),
-            quorum(
+            quorumMeasurement(
                     "l-meta",
                     "both followers back, meta leader",
                     "l-quorum-returns-T3",
                     "to_meta_leader_ms",
                     TimingTrials::regainMetaQuorum));
 
-    private static Trial single(SingleTrial trial) {
+    private static Trial asTrial(SingleTrial trial) {
         return fixture -> new long[] {trial.time(fixture)};
     }
 
-    private static TimingMeasurement untilAdvisory(
+    private static TimingMeasurement timeToLeaderAdvisory(
             String name, String title, int servers, String file, SingleTrial trial) {
         SampleSource real = new SampleSource(List.of(file), ADVISORY_COLUMN, "");
-        return new TimingMeasurement(name, title, servers, MachineLoad.ANY, 1, real, single(trial), note(name));
+        return new TimingMeasurement(name, title, servers, MachineLoad.ANY, 1, real, asTrial(trial), note(name));
     }
 
     private TimingMeasurement withLoad(MachineLoad newLoad) {
@@ -206,7 +208,7 @@ public record TimingMeasurement(
                 MachineLoad.ANY,
                 seedDivisor,
                 new SampleSource(List.of(files), "replacement_current_ms", String.valueOf(messages)),
-                single(fixture -> TimingTrials.peerRemove(fixture, messages)),
+                asTrial(fixture -> TimingTrials.peerRemove(fixture, messages)),
                 note(name));
     }
 
@@ -222,7 +224,8 @@ public record TimingMeasurement(
                 note(name));
     }
 
-    private static TimingMeasurement quorum(String name, String title, String file, String column, SingleTrial trial) {
+    private static TimingMeasurement quorumMeasurement(
+            String name, String title, String file, String column, SingleTrial trial) {
         return new TimingMeasurement(
                 name,
                 title,
@@ -230,7 +233,7 @@ public record TimingMeasurement(
                 MachineLoad.ANY,
                 1,
                 new SampleSource(List.of(file), column, ""),
-                single(trial),
+                asTrial(trial),
                 note(name));
     }
 

@@ -33,15 +33,15 @@ final class TimingTrials {
      * Trials with at least this many messages fill the leader's log until a new replica needs four catch-up rounds of 2
      * MiB each.
      */
-    private static final int FOUR_ROUNDS_MIN_MESSAGES = 100_000;
+    private static final int LARGE_STREAM_MIN_MESSAGES = 100_000;
 
     /**
-     * A log size in bytes that needs four catch-up rounds of 2 MiB each. Up to {@link #FOUR_ROUNDS_SPREAD_BYTES} is
+     * A log size in bytes that needs four catch-up rounds of 2 MiB each. Up to {@link #LARGE_LOG_JITTER_BYTES} is
      * added at random.
      */
-    private static final long FOUR_ROUNDS_MIN_BYTES = 6_600_000;
+    private static final long LARGE_LOG_MIN_BYTES = 6_600_000;
 
-    private static final long FOUR_ROUNDS_SPREAD_BYTES = 1_500_000;
+    private static final long LARGE_LOG_JITTER_BYTES = 1_500_000;
 
     private static final long HALF_SECOND = 500 * MILLISECOND;
 
@@ -107,8 +107,8 @@ final class TimingTrials {
         SimServer leader = TimingFixture.requireLeader(fixture.streamLeader());
         if (messages > 0) {
             fixture.publish(leader, messages);
-            if (messages >= FOUR_ROUNDS_MIN_MESSAGES) {
-                fixture.fillLog(leader, FOUR_ROUNDS_MIN_BYTES + fixture.randomBelow(FOUR_ROUNDS_SPREAD_BYTES, 4));
+            if (messages >= LARGE_STREAM_MIN_MESSAGES) {
+                fixture.fillLog(leader, LARGE_LOG_MIN_BYTES + fixture.randomBelow(LARGE_LOG_JITTER_BYTES, 4));
             }
             fixture.advance(2 * SECOND + fixture.randomBelow(SECOND, 1));
         }
@@ -178,7 +178,7 @@ final class TimingTrials {
             waitUntilLateInHeartbeatPeriod(fixture, follower, 4 * repetition + 2);
             return timeCatchUp(fixture, leader, follower);
         }
-        Runnable stopPublishing = fixture.publishSteadily(leader, perSecond);
+        Runnable stopPublishing = fixture.publishAtFixedRate(leader, perSecond);
         fixture.advance(2 * SECOND + fixture.randomBelow(SECOND, 4 * repetition + 3));
         long elapsed = timeCatchUp(fixture, leader, follower);
         stopPublishing.run();

@@ -35,7 +35,7 @@ record HistoryItem(
     }
 
     /** Returns the entry with the recorded prompt replies filled in. */
-    TimelineEntry forReplay() {
+    TimelineEntry entryForReplay() {
         return answers.isEmpty()
                 ? entry
                 : withAnswers(entry, answers.stream().map(TextTemplate::literal).toList());
@@ -46,18 +46,18 @@ record HistoryItem(
                 entry.location(),
                 entry.trigger(),
                 entry.action(),
-                entry.forMicros(),
+                entry.faultDurationMicros(),
                 entry.via(),
                 answers,
                 entry.expect(),
-                entry.as(),
+                entry.label(),
                 entry.note());
     }
 
     /**
      * Converts a {@code run} action to {@code show}, so that a failing command does not count as an unmet expectation.
      */
-    static TimelineEntry toExecutable(TimelineEntry entry) {
+    static TimelineEntry convertRunToShow(TimelineEntry entry) {
         if (!(entry.action().orElse(null) instanceof Action.Run run)) {
             return entry;
         }
@@ -65,11 +65,11 @@ record HistoryItem(
                 entry.location(),
                 entry.trigger(),
                 Optional.of(new Action.Show(run.command())),
-                entry.forMicros(),
+                entry.faultDurationMicros(),
                 entry.via(),
-                entry.answers(),
+                entry.promptReplies(),
                 entry.expect(),
-                entry.as(),
+                entry.label(),
                 entry.note());
     }
 }

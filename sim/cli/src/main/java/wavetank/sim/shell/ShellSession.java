@@ -55,7 +55,7 @@ public final class ShellSession {
 
     private final String sourceName;
     private final String fileName;
-    private final Scenario base;
+    private final Scenario baseScenario;
     private final String text;
     private final List<TimelineEntry> timeline;
     private final List<YamlNode> timelineNodes;
@@ -95,7 +95,7 @@ public final class ShellSession {
             BiConsumer<String, String> fileWriter) {
         this.sourceName = sourceName;
         this.fileName = scenario.file();
-        this.base = withoutTimeline(scenario, sourceName);
+        this.baseScenario = withoutTimeline(scenario, sourceName);
         this.text = text;
         this.timeline = scenario.timeline();
         this.timelineNodes = YamlReader.read(scenario.file(), text)
@@ -131,7 +131,7 @@ public final class ShellSession {
     }
 
     private ScenarioRun startRun() {
-        ScenarioRun newRun = new ScenarioRun(base, seed, style, output);
+        ScenarioRun newRun = new ScenarioRun(baseScenario, seed, style, output);
         newRun.recordElections();
         newRun.setPrompterFactory(stdout -> new RecordingPrompter(prompter, stdout, answers));
         output.setMuted(true);
@@ -263,7 +263,7 @@ public final class ShellSession {
     }
 
     private void runEntry(String line, TimelineEntry entry, YamlNode node) {
-        TimelineEntry executable = HistoryItem.toExecutable(entry);
+        TimelineEntry executable = HistoryItem.convertRunToShow(entry);
         long start = run.time();
         long previousUnmetCount = run.result().unmetCount();
         answers.clear();
@@ -276,10 +276,10 @@ public final class ShellSession {
             throw e;
         }
         boolean isCommand = executable.action().orElse(null) instanceof Action.Show;
-        boolean failed = run.result().unmetCount() > previousUnmetCount || (isCommand && run.lastExit() != 0);
+        boolean failed = run.result().unmetCount() > previousUnmetCount || (isCommand && run.lastExitStatus() != 0);
         HistoryItem item = new HistoryItem(line, executable, node, answers, start, run.time(), failed);
         history.add(item);
-        run.replaceLastEntry(item.forReplay());
+        run.replaceLastEntry(item.entryForReplay());
     }
 
     private void step(String argument, int offset) {
@@ -296,8 +296,8 @@ public final class ShellSession {
                             ? "now at " + DurationFormat.format(run.time()) + "; only timers and commands ran\n"
                             : "");
             String line = "advance " + DurationFormat.format(elapsed).replace("µ", "u");
-            ActionLineParser.ParsedEntry parsed =
-                    ActionLineParser.parse(sourceName, lineNumber, line, base, ActionLineParser.KnownAssets.NONE);
+            ActionLineParser.ParsedEntry parsed = ActionLineParser.parse(
+                    sourceName, lineNumber, line, baseScenario, ActionLineParser.KnownAssets.NONE);
             history.add(new HistoryItem(line, parsed.entry(), parsed.node(), List.of(), start, run.time(), false));
         }
     }
@@ -350,7 +350,7 @@ public final class ShellSession {
     private void replayHistory() {
         ScenarioRun newRun = startRun();
         output.setMuted(true);
-        history.forEach(item -> newRun.execute(item.forReplay()));
+        history.forEach(item -> newRun.execute(item.entryForReplay()));
         output.setMuted(false);
         run = newRun;
         timelinePosition =
@@ -410,7 +410,7 @@ public final class ShellSession {
         history.clear();
         run = startRun();
         output.setMuted(true);
-        previousHistory.forEach(item -> runEntry(item.text(), item.forReplay(), item.node()));
+        previousHistory.forEach(item -> runEntry(item.text(), item.entryForReplay(), item.node()));
         output.setMuted(false);
         out.accept("seed " + seed + ": history replayed; now at " + DurationFormat.format(run.time()) + "\n");
     }

@@ -138,7 +138,7 @@ final class SimArchitectureTest {
         rule.check(DETERMINISTIC);
     }
 
-    static Stream<Arguments> offenders() {
+    static Stream<Arguments> layerViolations() {
         return Stream.of(
                 Arguments.of("wavetank.sim.natscli", LayerViolations.EngineUser.class),
                 Arguments.of("wavetank.sim.run", LayerViolations.CliUser.class),
@@ -148,14 +148,14 @@ final class SimArchitectureTest {
 
     /** Applies the layer rule to the violating class as if that class were in the given package. */
     @ParameterizedTest
-    @MethodSource("offenders")
-    void detectsLayerViolation(String layer, Class<?> offender) {
+    @MethodSource("layerViolations")
+    void detectsLayerViolation(String layer, Class<?> violatingClass) {
         SortedMap<String, List<String>> layers = new TreeMap<>(LAYERS);
         layers.put("wavetank.sim.architecture", layers.getOrDefault(layer, List.of()));
-        JavaClasses offenders = new ClassFileImporter().importClasses(offender);
-        assertThatThrownBy(() -> PackageRules.layers(layers).check(offenders))
+        JavaClasses violatingClasses = new ClassFileImporter().importClasses(violatingClass);
+        assertThatThrownBy(() -> PackageRules.layers(layers).check(violatingClasses))
                 .isInstanceOf(AssertionError.class)
-                .hasMessageContaining(offender.getSimpleName());
+                .hasMessageContaining(violatingClass.getSimpleName());
     }
 
     @Test

@@ -79,7 +79,7 @@ final class WavetankCliTest {
     }
 
     @Test
-    void directoryOutputIsIndependentOfJobs() throws IOException {
+    void outputOfDirectoryRunIsIndependentOfJobCount() throws IOException {
         writeFile("a.yaml", SMALL_SCENARIO + "run for: 5s\n");
         writeFile("b.yaml", SMALL_SCENARIO.replace("a leader", "no leader"));
         writeFile("c.yaml", SMALL_SCENARIO + "seed: 1..3\n");
@@ -103,7 +103,7 @@ final class WavetankCliTest {
     }
 
     @Test
-    void sweepOfDirectoryPrintsLossesPerScenario() throws IOException {
+    void sweepOfDirectoryPrintsMessageLossPerScenario() throws IOException {
         String load = "streams: [{name: S, subjects: [s], replicas: 3}]\nworkload: [{publish: {to: s, rate: 10/s}}]\n";
         writeFile("a.yaml", SMALL_SCENARIO + load + "run for: 5s\n");
         writeFile(
@@ -215,13 +215,13 @@ final class WavetankCliTest {
     }
 
     @Test
-    void danglingLinkIsNotSuggested() throws IOException {
+    void danglingLinkIsNotSuggestedAsSpellingCorrection() throws IOException {
         Path link = Files.createSymbolicLink(directory.resolve("link.yaml"), directory.resolve("gone"));
         assertThat(CliResult.run("check", link.toString()).err()).isEqualTo("wavetank: " + link + ": no such file\n");
     }
 
     @Test
-    void jsonIsOneObjectPerLineFromStartToResult() throws IOException {
+    void jsonOutputHasOneObjectPerLine() throws IOException {
         CliResult result = CliResult.run("run", "--json", writeFile("small.yaml", SMALL_SCENARIO));
         List<String> lines = result.out().lines().toList();
         assertThat(lines.get(0)).startsWith("{\"type\":\"start\",\"schema\":1,");

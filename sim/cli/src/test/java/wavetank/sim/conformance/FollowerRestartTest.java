@@ -30,7 +30,7 @@ final class FollowerRestartTest {
         fixture.cluster().kill(follower);
         fixture.publish(leader, 10_000);
         fixture.fillLog(leader, NEARLY_FULL_LOG_BYTES);
-        Runnable stopPublishing = fixture.publishSteadily(leader, 50);
+        Runnable stopPublishing = fixture.publishAtFixedRate(leader, 50);
         fixture.cluster().start(follower);
         awaitCurrent();
         stopPublishing.run();
@@ -54,7 +54,7 @@ final class FollowerRestartTest {
         fillTheLogDuringACatchUp();
         fixture.cluster().kill(follower);
         fixture.publish(leader, 10_000);
-        Runnable stopPublishing = fixture.publishSteadily(leader, 50);
+        Runnable stopPublishing = fixture.publishAtFixedRate(leader, 50);
         long start = fixture.now();
         fixture.cluster().start(follower);
         awaitCurrent();

@@ -60,9 +60,9 @@ final class PeerStatusEvolutionTest {
      * A status change at a time in ms. A lag of one message does not count as lagging, because that message may be in
      * flight.
      */
-    private record Change(long at, boolean current, boolean offline, boolean lags) {
+    private record Change(long at, boolean current, boolean offline, boolean lagging) {
         boolean hasSameStatus(Change that) {
-            return current == that.current && offline == that.offline && lags == that.lags;
+            return current == that.current && offline == that.offline && lagging == that.lagging;
         }
     }
 
@@ -123,14 +123,14 @@ final class PeerStatusEvolutionTest {
                 .filter(s -> s != target)
                 .findFirst()
                 .orElseThrow();
-        fixture.publishSteadily(clientServer, 20);
+        fixture.publishAtFixedRate(clientServer, 20);
         fixture.advance(2 * SECOND);
         List<Change> changes = new ArrayList<>();
         long start = fixture.now() + SECOND;
         for (long at = -1_000; at < until; at += 100) {
             fixture.advance(start + at * MILLISECOND - fixture.now());
             if (at == 0) {
-                interrupt(fixture, target, signal);
+                sendSignal(fixture, target, signal);
             } else if (at == DOWNTIME_MILLIS) {
                 recover(fixture, target, signal);
             }
@@ -153,7 +153,7 @@ final class PeerStatusEvolutionTest {
         }
     }
 
-    private static void interrupt(TimingFixture fixture, SimServer server, Signal signal) {
+    private static void sendSignal(TimingFixture fixture, SimServer server, Signal signal) {
         switch (signal) {
             case SIGKILL -> fixture.cluster().kill(server);
             case SIGTERM -> fixture.cluster().stop(server);
@@ -193,8 +193,8 @@ final class PeerStatusEvolutionTest {
             @Override
             public void onNoResponders() {}
         };
-        Payload onlyLeader = Payload.of("{\"leader_only\":true}");
-        client.request("$SYS.REQ.SERVER.PING.JSZ", Headers.NONE, onlyLeader, collector);
+        Payload leaderOnlyRequest = Payload.of("{\"leader_only\":true}");
+        client.request("$SYS.REQ.SERVER.PING.JSZ", Headers.NONE, leaderOnlyRequest, collector);
         fixture.runUntil(() -> !responses.isEmpty());
         client.close();
         ApiResponse.Jsz jsz = (ApiResponse.Jsz) ResponseReader.read(responses.get(0));

@@ -44,7 +44,7 @@ class CapturedCommandsTest {
         boolean strict = capture.style() == CliStyle.MODERN;
         ReplayConnection connection = new ReplayConnection(capture, strict, parseRtts(capture));
         List<String> keys = capture.keys();
-        Prompter prompter = keys == null ? piped(capture.input()) : new FinalScreenPrompter(keys, out::append);
+        Prompter prompter = keys == null ? pipedPrompter(capture.input()) : new FinalScreenPrompter(keys, out::append);
         CommandIo io = new CommandIo(out::append, out::append, prompter, capture.columns(), false);
         CliEnvironment environment = CliEnvironment.of(
                         capture.style(), ZoneOffset.UTC, new TreeMap<>(), target -> dial(capture, connection))
@@ -62,7 +62,7 @@ class CapturedCommandsTest {
         return differences;
     }
 
-    private static Prompter piped(String input) {
+    private static Prompter pipedPrompter(String input) {
         Iterator<String> lines = List.of(input.split("(?<=\n)")).iterator();
         return Prompter.piped(() -> lines.hasNext() ? lines.next() : "");
     }

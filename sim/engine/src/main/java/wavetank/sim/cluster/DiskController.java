@@ -44,7 +44,8 @@ public final class DiskController {
         List<String> affected = server.disk()
                 .corruptMessages(
                         corruption,
-                        (store, draw) -> random.unit(RandomStream.DAMAGE, store << 32 | server.index(), draw, now()));
+                        (store, draw) ->
+                                random.uniformDouble(RandomStream.DAMAGE, store << 32 | server.index(), draw, now()));
         server.reportLoss(affected, StorageLoss.DAMAGED);
     }
 
@@ -60,7 +61,7 @@ public final class DiskController {
     }
 
     /** Corrupts the term and vote files of all Raft groups on the server. */
-    public void corruptVotes(SimServer server, FileCorruption corruption) {
+    public void corruptTermAndVoteFiles(SimServer server, FileCorruption corruption) {
         for (SimServer.StoredGroup stored : server.fileBackedGroups()) {
             stored.storage().corruptTermVote(corruption, randomNumbers(server, stored));
         }
@@ -80,7 +81,8 @@ public final class DiskController {
         List<String> affected = server.disk()
                 .corruptConsumerStates(
                         corruption,
-                        (store, draw) -> random.unit(RandomStream.DAMAGE, store << 32 | server.index(), ~draw, now()));
+                        (store, draw) ->
+                                random.uniformDouble(RandomStream.DAMAGE, store << 32 | server.index(), ~draw, now()));
         server.reportLoss(affected, StorageLoss.DAMAGED);
     }
 
@@ -101,7 +103,7 @@ public final class DiskController {
     private DoubleSupplier randomNumbers(SimServer server, SimServer.StoredGroup stored) {
         long[] draw = {0};
         long store = -1L - stored.storage().storeNumber();
-        return () -> random.unit(RandomStream.DAMAGE, store << 32 | server.index(), draw[0]++, now());
+        return () -> random.uniformDouble(RandomStream.DAMAGE, store << 32 | server.index(), draw[0]++, now());
     }
 
     /**

@@ -41,13 +41,13 @@ final class LameDuckShutdown {
     }
 
     /** Runs the action after {@code delay} µs, unless the process has ended by then. */
-    private void after(long delay, Runnable action) {
+    private void runAfterDelay(long delay, Runnable action) {
         runtime.loop().at(runtime.now() + delay, () -> host.runInProcess(incarnation, action));
     }
 
     /** Starts the shutdown after {@code delay} µs, which gives leadership transfers time to complete. */
     void start(long delay) {
-        after(delay, () -> {
+        runAfterDelay(delay, () -> {
             server.stopJetStream();
             List<SimClient> clients = registry.clientsOf(host);
             if (clients.isEmpty()) {
@@ -57,7 +57,7 @@ final class LameDuckShutdown {
             ClusterSpec.Options options = host.spec().options();
             long closingNanos = options.lameDuckNanos() - options.lameDuckGraceNanos();
             long interval = Math.min(closingNanos / Micros.NANOS_PER_MICRO / clients.size(), MAX_CLOSE_INTERVAL);
-            after(
+            runAfterDelay(
                     options.lameDuckGraceNanos() / Micros.NANOS_PER_MICRO,
                     () -> closeClients(clients, 0, Math.max(interval, 1)));
         });
@@ -72,6 +72,6 @@ final class LameDuckShutdown {
             return;
         }
         long randomDelay = runtime.random().below(interval, RandomStream.TICKER, host.index(), runtime.now(), next);
-        after(Math.max(randomDelay, interval / 2), () -> closeClients(clients, next + 1, interval));
+        runAfterDelay(Math.max(randomDelay, interval / 2), () -> closeClients(clients, next + 1, interval));
     }
 }

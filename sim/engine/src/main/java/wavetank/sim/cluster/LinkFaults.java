@@ -51,7 +51,7 @@ public final class LinkFaults {
         runtime.linkController().cut(from.index(), to.index(), dropsMessages);
         if (newlyCut) {
             long since = runtime.now();
-            runtime.loop().at(since + routes.staleAfter(from, to), () -> closeIfStale(from, to, since));
+            runtime.loop().at(since + routes.timeUntilStale(from, to), () -> closeIfStale(from, to, since));
         }
     }
 
@@ -79,11 +79,11 @@ public final class LinkFaults {
     /** Undoes one call of {@link #cut} or {@link #clog} on the link. Disconnected servers then reconnect. */
     public void heal(SimServer from, SimServer to) {
         runtime.linkController().heal(from.index(), to.index());
-        redial(from, to);
+        reconnect(from, to);
     }
 
     /** Reconnects two running, disconnected servers unless their link is cut. */
-    public void redial(SimServer from, SimServer to) {
+    public void reconnect(SimServer from, SimServer to) {
         boolean disconnected = from.isRunning() && to.isRunning() && !routes.isConnected(from, to);
         if (disconnected && !isCut(from, to)) {
             routes.dial(from, to, 0);

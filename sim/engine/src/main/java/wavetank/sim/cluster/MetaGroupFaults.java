@@ -22,7 +22,7 @@ public final class MetaGroupFaults {
     }
 
     /** Pauses or resumes applying meta entries. While paused, the server still persists and acknowledges them. */
-    public void pauseApplies(SimServer server, boolean paused) {
+    public void setApplyPaused(SimServer server, boolean paused) {
         for (GroupMember member : metaMembers(server)) {
             CrashSignal.runCrashable(paused ? member::pauseApply : member::resumeApply);
         }

@@ -21,7 +21,7 @@ import wavetank.sim.cluster.raft.MultiRaftRuntime;
 final class ProcessManager {
     private static final long SHUTDOWN_FLUSH_TIME = 20 * MILLISECOND;
     /** Time in µs that a server entering lame-duck mode allows for its leadership transfers to complete. */
-    private static final long LAME_DUCK_PAUSE = SECOND;
+    private static final long LEADERSHIP_TRANSFER_WAIT = SECOND;
 
     private final MultiRaftRuntime runtime;
     private final ProcessLauncher launcher;
@@ -153,7 +153,7 @@ final class ProcessManager {
         notifyStateChange(host);
         boolean wasLeader = server.enterLameDuckMode();
         new LameDuckShutdown(runtime, clients, host, server, () -> scheduleExit(host))
-                .start(wasLeader ? LAME_DUCK_PAUSE : 0);
+                .start(wasLeader ? LEADERSHIP_TRANSFER_WAIT : 0);
     }
 
     /** Simulates SIGSTOP: the process does nothing, and incoming messages are queued. */
@@ -174,7 +174,7 @@ final class ProcessManager {
      */
     private void scheduleStaleConnectionClose(SimServer paused, SimServer other) {
         long pauseId = lastPauseId[paused.index()];
-        runtime.loop().at(runtime.now() + routes.staleAfter(paused, other), () -> {
+        runtime.loop().at(runtime.now() + routes.timeUntilStale(paused, other), () -> {
             if (paused.isPaused() && lastPauseId[paused.index()] == pauseId && !other.isPaused()) {
                 routes.reset(paused, other);
             }

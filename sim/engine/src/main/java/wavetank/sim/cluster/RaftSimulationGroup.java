@@ -23,7 +23,7 @@ public final class RaftSimulationGroup {
     /**
      * Initial peer set of each member that joined later, by server; 0 for founding members. Null until the first join.
      */
-    private long @Nullable [] joinPeerSets;
+    private long @Nullable [] initialPeersOfJoinedMembers;
 
     private int leader = RaftView.NO_PEER;
 
@@ -50,7 +50,7 @@ public final class RaftSimulationGroup {
     }
 
     /** Returns how many times a member has become leader. */
-    public long elections() {
+    public long electionCount() {
         return elections;
     }
 
@@ -154,8 +154,10 @@ public final class RaftSimulationGroup {
      */
     public void join(int server) {
         assert !runsOn(server) && leader != RaftView.NO_PEER : server;
-        long[] peerSets = joinPeerSets == null ? new long[simulation.spec().servers()] : joinPeerSets;
-        joinPeerSets = peerSets;
+        long[] peerSets = initialPeersOfJoinedMembers == null
+                ? new long[simulation.spec().servers()]
+                : initialPeersOfJoinedMembers;
+        initialPeersOfJoinedMembers = peerSets;
         peerSets[server] = node(leader).peers() | 1L << server;
         simulation.startMember(this, server);
     }
@@ -206,7 +208,7 @@ public final class RaftSimulationGroup {
 
     void start(SimServer server) {
         int index = server.index();
-        long[] peerSets = joinPeerSets;
+        long[] peerSets = initialPeersOfJoinedMembers;
         long joinedPeers = peerSets == null ? 0 : peerSets[index];
         boolean joined = joinedPeers != 0;
         long initialPeers = joined ? joinedPeers : peers;

@@ -106,9 +106,9 @@ final class RouteManager {
      * stops responding now. The connection is closed when the ping timer fires for the third time (NATS
      * {@code processPingTimer}).
      */
-    long staleAfter(SimServer silent, SimServer other) {
-        long interval = pingInterval(other, silent);
-        int linkNumber = link(other, silent).number();
+    long timeUntilStale(SimServer unresponsive, SimServer other) {
+        long interval = pingInterval(other, unresponsive);
+        int linkNumber = link(other, unresponsive).number();
         return 2 * interval + runtime.random().below(interval, RandomStream.TICKER, linkNumber, runtime.now(), 1);
     }
 }

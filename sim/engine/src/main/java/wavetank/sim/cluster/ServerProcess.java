@@ -104,11 +104,11 @@ final class ServerProcess implements ServerRuntime {
             long sinceLastPoll = waited % ServiceTimes.ROUTING_POLL;
             schedule(sinceLastPoll == 0 ? 0 : ServiceTimes.ROUTING_POLL - sinceLastPoll, this::startRaftNodes);
         }
-        server.routeUp(other.index(), other.cluster());
+        server.onPeerConnected(other.index(), other.cluster());
     }
 
     void onRouteDisconnected(SimServer other) {
-        server.routeDown(other.index());
+        server.onPeerDisconnected(other.index());
         router.interestTable(host.index()).onRouteChange();
     }
 
@@ -297,7 +297,7 @@ final class ServerProcess implements ServerRuntime {
 
     @Override
     public int memberCount() {
-        return host.memberCount();
+        return host.raftNodeCount();
     }
 
     @Override

@@ -140,7 +140,7 @@ public final class SimCluster {
     }
 
     /** Returns a live view of the server names, in topology order. */
-    public List<String> names() {
+    public List<String> serverNames() {
         return directory.names();
     }
 

@@ -72,7 +72,7 @@ public final class SimServer extends Host {
     }
 
     /** Sets the version to run from the next start. */
-    public void upgrade(RaftProfile to) {
+    public void setNextProfile(RaftProfile to) {
         nextProfile = to;
     }
 
@@ -120,7 +120,7 @@ public final class SimServer extends Host {
         for (String group : disk.recover(profile, runtime::now, warnings)) {
             RaftStorage storage = storage(group);
             if (storage != null) {
-                storage.discard();
+                storage.discardCorruptLogAndSnapshot();
             }
         }
         syncInterval = interval;
@@ -166,14 +166,14 @@ public final class SimServer extends Host {
         runtime.discard(drainBacklog());
         setProcess(null);
         setState(finalState);
-        List<String> unwrittenConsumers = disk.onProcessExit(finalState == ServerState.DOWN, runtime.now());
+        List<String> consumersWithUnwrittenState = disk.onProcessExit(finalState == ServerState.DOWN, runtime.now());
         for (StoredGroup stored : storedGroups()) {
             if (!stored.storage().isFileBacked()) {
                 stored.storage().loseLogAndSnapshot();
             }
             updateWriteFailure(stored.storage());
         }
-        reportLoss(unwrittenConsumers, StorageLoss.UNSYNCED);
+        reportLoss(consumersWithUnwrittenState, StorageLoss.UNSYNCED);
     }
 
     /** Applies a power loss to the disk and returns whether any data was lost. The process must have ended. */
@@ -271,7 +271,7 @@ public final class SimServer extends Host {
         return syncInterval == 0
                 ? SyncSchedule.ALWAYS
                 : SyncSchedule.every(
-                        syncInterval, now, runtime.random().unit(RandomStream.TICKER, index(), store, now));
+                        syncInterval, now, runtime.random().uniformDouble(RandomStream.TICKER, index(), store, now));
     }
 
     /** Returns the groups whose logs are stored in files. */
@@ -302,7 +302,7 @@ public final class SimServer extends Host {
             }
         }
         if (memoryOnly) {
-            disk.groupsInMemory().stream()
+            disk.groupsWithMemoryStorage().stream()
                     .filter(group -> storage(group) == null)
                     .forEach(names::add);
         }

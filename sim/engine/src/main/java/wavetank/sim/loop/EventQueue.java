@@ -121,13 +121,13 @@ public final class EventQueue {
             Event following = event.next;
             event.next = null;
             if (!tryInsertIntoSlot(event)) {
-                placeWithoutSlot(event);
+                placeInWheelOrNewWindow(event);
             }
             event = following;
         }
     }
 
-    private void placeWithoutSlot(Event event) {
+    private void placeInWheelOrNewWindow(Event event) {
         boolean shortDelay = event.schedulingOrder < event.time && event.time - event.schedulingOrder < SHORT_DELAY;
         boolean beyondWindow = event.time - windowStart >= WINDOW_MICROS;
         if (event.schedulingOrder < windowStart || (beyondWindow && !shortDelay)) {
@@ -153,7 +153,7 @@ public final class EventQueue {
         lastRank = 0;
     }
 
-    private int firstKeyAt(long time) {
+    private int smallestKeyAt(long time) {
         return (int) Math.max(0, Math.min(time - windowStart, WINDOW_MICROS)) << TIME_SHIFT;
     }
 
@@ -174,7 +174,7 @@ public final class EventQueue {
         Event next = wheelEvent == null || TimingWheel.isBefore(slotted, wheelEvent)
                 ? removeFirstSlotted()
                 : wheel.take(wheelEvent);
-        wheelKeyBound = firstKeyAt(wheel.earliestPossibleTime());
+        wheelKeyBound = smallestKeyAt(wheel.earliestPossibleTime());
         return next;
     }
 

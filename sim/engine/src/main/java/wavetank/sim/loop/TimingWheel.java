@@ -28,7 +28,7 @@ final class TimingWheel {
      * If a slot has more events than this, they are redistributed over the lower levels instead of moving to the sorted
      * list.
      */
-    private static final int MAX_LISTED_SLOT_SIZE = 16;
+    private static final int MAX_SLOT_SIZE_FOR_LIST = 16;
 
     /** An insertion that needs more comparisons than this shortens the list. */
     private static final int MAX_INSERT_COMPARISONS = 32;
@@ -49,7 +49,7 @@ final class TimingWheel {
     private Event lastInserted = head;
 
     /** Events up to this time are in the list; later ones are in the wheel. */
-    private long listedUntil = NEVER;
+    private long listEndTime = NEVER;
 
     /** Last event of each slot. A slot is a circular list, so the tail also gives the first event. */
     private final @Nullable Event[] tail = new Event[LEVELS * SLOTS];
@@ -81,7 +81,7 @@ final class TimingWheel {
     }
 
     private void place(Event event) {
-        if (event.time > listedUntil) {
+        if (event.time > listEndTime) {
             addToWheel(event);
         } else {
             addToList(event);
@@ -181,10 +181,10 @@ final class TimingWheel {
      */
     private void shortenList(long time) {
         long end = time == clock ? clock : endOfSlot(clock, levelOf(time));
-        if (end == listedUntil) {
+        if (end == listEndTime) {
             return;
         }
-        listedUntil = end;
+        listEndTime = end;
         lastInserted = head;
         Event lastKept = head;
         Event firstMoved = head.next;
@@ -241,7 +241,7 @@ final class TimingWheel {
      */
     private boolean refill(long limit) {
         if (occupiedLevels == 0) {
-            listedUntil = NEVER;
+            listEndTime = NEVER;
             return false;
         }
         int level = Integer.numberOfTrailingZeros(occupiedLevels);
@@ -253,7 +253,7 @@ final class TimingWheel {
         clock = start;
         Event chain = removeSlotEvents(level, digit);
         boolean shortChain = isShortChain(chain);
-        listedUntil = shortChain || level == 0 ? endOfSlot(start, level) : start - 1;
+        listEndTime = shortChain || level == 0 ? endOfSlot(start, level) : start - 1;
         placeAll(shortChain || level > 0 ? chain : mergeSort(chain));
         return true;
     }
@@ -283,7 +283,7 @@ final class TimingWheel {
 
     private static boolean isShortChain(Event chain) {
         Event event = chain;
-        for (int i = 0; i < MAX_LISTED_SLOT_SIZE && event != null; i++) {
+        for (int i = 0; i < MAX_SLOT_SIZE_FOR_LIST && event != null; i++) {
             event = event.next;
         }
         return event == null;

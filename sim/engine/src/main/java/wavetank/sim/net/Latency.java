@@ -11,8 +11,8 @@ import java.util.List;
  * {@code int}.
  */
 public final class Latency {
-    private static final int BITS = 12;
-    private static final int SIZE = 1 << BITS;
+    private static final int TABLE_INDEX_BITS = 12;
+    private static final int TABLE_SIZE = 1 << TABLE_INDEX_BITS;
 
     /** The z-score of the 99th percentile of the normal distribution. */
     private static final double Z99 = 2.3263478740408408;
@@ -32,26 +32,26 @@ public final class Latency {
 
     /** Creates a distribution from delays in ascending order. */
     private Latency(long[] micros, String description) {
-        long largest = micros[SIZE - 1];
+        long largest = micros[TABLE_SIZE - 1];
         boolean fitsIn16Bits = largest <= Character.MAX_VALUE;
         this.shift = Math.max(0, Integer.SIZE + 1 - Long.numberOfLeadingZeros(largest));
-        this.charTable = fitsIn16Bits ? new char[SIZE] : EMPTY_TABLE;
-        this.intTable = new int[fitsIn16Bits ? 0 : SIZE];
-        for (int i = 0; i < SIZE; i++) {
+        this.charTable = fitsIn16Bits ? new char[TABLE_SIZE] : EMPTY_TABLE;
+        this.intTable = new int[fitsIn16Bits ? 0 : TABLE_SIZE];
+        for (int i = 0; i < TABLE_SIZE; i++) {
             if (fitsIn16Bits) {
                 charTable[i] = (char) micros[i];
             } else {
                 intTable[i] = (int) (micros[i] >> shift);
             }
         }
-        this.isFixed = at(0) == at(SIZE - 1);
-        this.max = at(SIZE - 1);
+        this.isFixed = at(0) == at(TABLE_SIZE - 1);
+        this.max = at(TABLE_SIZE - 1);
         this.description = description;
     }
 
     /** Returns a constant delay. */
     public static Latency fixed(long micros) {
-        long[] table = new long[SIZE];
+        long[] table = new long[TABLE_SIZE];
         Arrays.fill(table, micros);
         return new Latency(table, micros + "us");
     }
@@ -101,16 +101,16 @@ public final class Latency {
     }
 
     private static Latency fromQuantileFunction(QuantileFunction quantile, String description) {
-        long[] table = new long[SIZE];
-        for (int i = 0; i < SIZE; i++) {
-            table[i] = Math.max(0, Math.round(quantile.at((i + 0.5) / SIZE)));
+        long[] table = new long[TABLE_SIZE];
+        for (int i = 0; i < TABLE_SIZE; i++) {
+            table[i] = Math.max(0, Math.round(quantile.at((i + 0.5) / TABLE_SIZE)));
         }
         return new Latency(table, description);
     }
 
     /** Returns the delay in µs selected by 64 random bits. */
     public long sample(long bits) {
-        return at((int) (bits >>> (64 - BITS)));
+        return at((int) (bits >>> (64 - TABLE_INDEX_BITS)));
     }
 
     private long at(int i) {
@@ -124,7 +124,7 @@ public final class Latency {
 
     /** Returns the median in µs. */
     public long median() {
-        return at(SIZE / 2);
+        return at(TABLE_SIZE / 2);
     }
 
     /** Returns the smallest possible sample in µs. */
@@ -142,11 +142,11 @@ public final class Latency {
         final double low = 0.02425;
         if (p < low) {
             double q = StrictMath.sqrt(-2 * StrictMath.log(p));
-            return tail(q);
+            return lowerTailQuantile(q);
         }
         if (p > 1 - low) {
             double q = StrictMath.sqrt(-2 * StrictMath.log(1 - p));
-            return -tail(q);
+            return -lowerTailQuantile(q);
         }
         double q = p - 0.5;
         double r = q * q;
@@ -164,7 +164,7 @@ public final class Latency {
         return numerator / denominator;
     }
 
-    private static double tail(double q) {
+    private static double lowerTailQuantile(double q) {
         double numerator =
                 ((((-0.007784894002430293 * q - 0.3223964580411365) * q - 2.400758277161838) * q - 2.549732539343734)
                                                 * q

@@ -34,14 +34,14 @@ public final class Link {
 
     private Latency latency;
 
-    /** Time until which messages are held: {@link #openAt}, or {@link Micros#NEVER} while the link is cut. */
+    /** Time until which messages are held: {@link #reopenTime}, or {@link Micros#NEVER} while the link is cut. */
     private long blockedUntil;
 
     /**
      * Time at which delivery resumes after the last cut was healed. It is later than the time of healing if dropped
      * messages must wait for a TCP retransmission.
      */
-    private long openAt;
+    private long reopenTime;
 
     private int cutCount;
     private long cutStartTime;
@@ -62,7 +62,7 @@ public final class Link {
     private final Deque<QueuedMessage> queue = new ArrayDeque<>();
 
     /** Times at which the queued datagrams finish transmission; tracked only if the capacity is limited. */
-    private final LongArrayFIFOQueue datagramDepartures = new LongArrayFIFOQueue(0);
+    private final LongArrayFIFOQueue datagramTransmissionEndTimes = new LongArrayFIFOQueue(0);
 
     /**
      * A lost message that awaits retransmission, followed by the later messages that must not overtake it; null if
@@ -70,8 +70,8 @@ public final class Link {
      */
     private @Nullable Deque<Event> retransmitQueue;
 
-    /** Time at which the link finishes transmitting the messages for which {@link #transmit} reserved bandwidth. */
-    private long transmitterFreeAt;
+    /** Time at which the link finishes transmitting the messages for which {@link #reserveBandwidth} reserved bandwidth. */
+    private long transmissionEndTime;
 
     private long lastArrival;
 
@@ -132,16 +132,16 @@ public final class Link {
     private void resetConnection() {
         connectionNumber++;
         stalled = null;
-        openAt = 0;
+        reopenTime = 0;
         blockedUntil = cutCount > 0 ? Micros.NEVER : 0;
         retransmitQueue = null;
         queue.clear();
-        datagramDepartures.clear();
-        transmitterFreeAt = 0;
+        datagramTransmissionEndTimes.clear();
+        transmissionEndTime = 0;
         lastArrival = 0;
     }
 
-    void drain() {
+    void closeAfterInFlightMessages() {
         draining |= connected;
         connected = false;
     }
@@ -178,7 +178,7 @@ public final class Link {
      * order.
      */
     public long nextDeliveryAttemptTime(long now) {
-        return now < openAt ? openAt : blockedUntil;
+        return now < reopenTime ? reopenTime : blockedUntil;
     }
 
     /**
@@ -228,10 +228,10 @@ public final class Link {
             return new ArrayDeque<>();
         }
         Deque<Event> waiting = takeStalled();
-        if (waiting != null && openAt <= now) {
-            openAt = firstLossTime == Micros.NEVER ? now : nextRetransmission(firstLossTime, now);
+        if (waiting != null && reopenTime <= now) {
+            reopenTime = firstLossTime == Micros.NEVER ? now : nextRetransmission(firstLossTime, now);
         }
-        blockedUntil = openAt;
+        blockedUntil = reopenTime;
         return waiting == null ? new ArrayDeque<>() : waiting;
     }
 
@@ -288,19 +288,19 @@ public final class Link {
 
     /** Returns whether the queue has room for a datagram that leaves at {@code departure}. */
     public boolean hasRoom(long departure) {
-        while (!datagramDepartures.isEmpty() && datagramDepartures.firstLong() <= departure) {
-            datagramDepartures.dequeueLong();
+        while (!datagramTransmissionEndTimes.isEmpty() && datagramTransmissionEndTimes.firstLong() <= departure) {
+            datagramTransmissionEndTimes.dequeueLong();
         }
-        return datagramDepartures.size() < impairment.capacity();
+        return datagramTransmissionEndTimes.size() < impairment.capacity();
     }
 
     /** Reserves bandwidth after all earlier messages and returns the time at which the last byte is transmitted. */
-    public long transmit(long departure, int bytes) {
-        transmitterFreeAt = Math.max(departure, transmitterFreeAt) + transmissionTime(bytes);
+    public long reserveBandwidth(long departure, int bytes) {
+        transmissionEndTime = Math.max(departure, transmissionEndTime) + transmissionTime(bytes);
         if (impairment.capacity() != Impairment.UNLIMITED) {
-            datagramDepartures.enqueue(transmitterFreeAt);
+            datagramTransmissionEndTimes.enqueue(transmissionEndTime);
         }
-        return transmitterFreeAt;
+        return transmissionEndTime;
     }
 
     /** Returns {@code arrival}, delayed if necessary so that the message does not overtake an earlier one. */

@@ -52,7 +52,7 @@ public final class LinkMatrix {
      * {@code from} are lost.
      */
     public void closeGracefully(int from, int to) {
-        link(from, to).drain();
+        link(from, to).closeAfterInFlightMessages();
         link(to, from).setConnected(false);
     }
 }

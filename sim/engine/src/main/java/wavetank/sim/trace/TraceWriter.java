@@ -15,19 +15,19 @@ import wavetank.sim.cluster.host.ServerState;
  */
 public final class TraceWriter implements ClusterObserver {
     private final IntFunction<String> serverNames;
-    private final LongUnaryOperator clock;
+    private final LongUnaryOperator toDisplayTime;
     private final Consumer<String> out;
 
     /**
      * Creates a writer.
      *
      * @param serverNames maps a server index to its name
-     * @param clock maps cluster time to the time to print, both in µs
+     * @param toDisplayTime maps cluster time to the time to print, both in µs
      * @param out receives complete lines, including the line feed
      */
-    public TraceWriter(IntFunction<String> serverNames, LongUnaryOperator clock, Consumer<String> out) {
+    public TraceWriter(IntFunction<String> serverNames, LongUnaryOperator toDisplayTime, Consumer<String> out) {
         this.serverNames = serverNames;
-        this.clock = clock;
+        this.toDisplayTime = toDisplayTime;
         this.out = out;
     }
 
@@ -59,6 +59,12 @@ public final class TraceWriter implements ClusterObserver {
 
     private void writeLine(long now, String kind, String server, String group, String detail) {
         out.accept(String.format(
-                Locale.ROOT, "%14.6f %-6s %-8s %-16s %s\n", clock.applyAsLong(now) / 1e6, kind, server, group, detail));
+                Locale.ROOT,
+                "%14.6f %-6s %-8s %-16s %s\n",
+                toDisplayTime.applyAsLong(now) / 1e6,
+                kind,
+                server,
+                group,
+                detail));
     }
 }

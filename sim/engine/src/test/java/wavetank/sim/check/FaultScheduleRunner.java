@@ -100,8 +100,8 @@ final class FaultScheduleRunner {
         this.checker = new RaftChecker(
                 new CheckerConfig(names, List.of(schedule.profile()), Set.of(), 1, () -> true, () -> false), this::add);
         simulation.setObserver(checker);
-        simulation.setMessageFilter(
-                (now, message) -> lossRate > 0 && random.unit(RandomStream.CLIENT, 0, 0, lossDrawCount++) < lossRate);
+        simulation.setMessageFilter((now, message) ->
+                lossRate > 0 && random.uniformDouble(RandomStream.CLIENT, 0, 0, lossDrawCount++) < lossRate);
         applyNetworkProfile();
         if (network == FaultSchedule.NetworkProfile.DATAGRAMS) {
             simulation.useDatagrams();
@@ -281,10 +281,10 @@ final class FaultScheduleRunner {
         }
     }
 
-    private void partition(int sideBits) {
+    private void partition(int sideBitmask) {
         for (int from = 0; from < servers; from++) {
             for (int to = 0; to < servers; to++) {
-                if (((sideBits >>> from ^ sideBits >>> to) & 1) != 0) {
+                if (((sideBitmask >>> from ^ sideBitmask >>> to) & 1) != 0) {
                     cut(from, to);
                 }
             }
@@ -410,7 +410,7 @@ final class FaultScheduleRunner {
         group.propose(new Payload(simulation.now(), 0));
         group.flush();
         long term = highestTerm();
-        if (runUntil(CATCHUP_TIMEOUT, this::allAreCurrent)
+        if (runUntil(CATCHUP_TIMEOUT, this::allMembersCaughtUp)
                 || (highestTerm() > term + LIVELOCK_TERMS && convergesOnLan())) {
             return;
         }
@@ -440,7 +440,7 @@ final class FaultScheduleRunner {
         }
         network = FaultSchedule.NetworkProfile.LAN;
         applyNetworkProfile();
-        return runUntil(CATCHUP_TIMEOUT, this::allAreCurrent);
+        return runUntil(CATCHUP_TIMEOUT, this::allMembersCaughtUp);
     }
 
     /**
@@ -473,7 +473,7 @@ final class FaultScheduleRunner {
         return text.toString();
     }
 
-    private boolean allAreCurrent() {
+    private boolean allMembersCaughtUp() {
         if (!hasLeader()) {
             return false;
         }

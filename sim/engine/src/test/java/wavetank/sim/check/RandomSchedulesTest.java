@@ -50,7 +50,7 @@ class RandomSchedulesTest {
     }
 
     @Property(tries = 60, shrinking = ShrinkingMode.BOUNDED)
-    void serverViolatesNoInvariantWithoutDataLossOrMembershipChanges(
+    void natsViolatesNoInvariantWithoutDataLossOrMembershipChanges(
             @ForAll("schedulesWithoutDataLossOrMembershipChanges") FaultSchedule schedule) {
         assertThat(FaultScheduleRunner.run(schedule)).isEmpty();
     }
@@ -63,7 +63,7 @@ class RandomSchedulesTest {
 
     @Property(tries = 2_000, shrinking = ShrinkingMode.BOUNDED)
     @Tag("campaign")
-    void serverViolatesNoInvariantWithoutDataLossOrMembershipChangesInManySchedules(
+    void natsViolatesNoInvariantWithoutDataLossOrMembershipChangesInManySchedules(
             @ForAll("schedulesWithoutDataLossOrMembershipChanges") FaultSchedule schedule) {
         assertThat(FaultScheduleRunner.run(schedule)).isEmpty();
     }
@@ -77,13 +77,13 @@ class RandomSchedulesTest {
      * known defect.
      */
     @Property(tries = 60, shrinking = ShrinkingMode.BOUNDED)
-    void serverShowsOnlyKnownDefectsWithoutDataLoss(@ForAll("schedulesWithoutDataLoss") FaultSchedule schedule) {
+    void natsShowsOnlyKnownDefectsWithoutDataLoss(@ForAll("schedulesWithoutDataLoss") FaultSchedule schedule) {
         assertThat(FaultScheduleRunner.run(schedule)).allMatch(violation -> violation.severity() == Severity.ANOMALY);
     }
 
     @Property(tries = 2_000, shrinking = ShrinkingMode.BOUNDED)
     @Tag("campaign")
-    void serverShowsOnlyKnownDefectsWithoutDataLossInManySchedules(
+    void natsShowsOnlyKnownDefectsWithoutDataLossInManySchedules(
             @ForAll("schedulesWithoutDataLoss") FaultSchedule schedule) {
         List<Violation> violations = FaultScheduleRunner.run(schedule);
         Statistics.collect(firstViolatedInvariant(violations));
@@ -93,7 +93,7 @@ class RandomSchedulesTest {
 
     @Property(tries = 500, shrinking = ShrinkingMode.BOUNDED)
     @Tag("campaign")
-    void serverShowsOnlyWaivedViolationsUnderDataLoss(@ForAll("schedulesWithDataLoss") FaultSchedule schedule) {
+    void natsShowsOnlyKnownAnomaliesUnderDataLoss(@ForAll("schedulesWithDataLoss") FaultSchedule schedule) {
         List<Violation> violations = FaultScheduleRunner.run(schedule);
         Statistics.collect(firstViolatedInvariant(violations));
         assertThat(violations).allMatch(violation -> violation.severity() == Severity.ANOMALY);
@@ -101,7 +101,7 @@ class RandomSchedulesTest {
 
     @Property(tries = 500, shrinking = ShrinkingMode.BOUNDED)
     @Tag("campaign")
-    void olderServerViolatesMoreInvariantsUnderMembershipChanges(
+    void olderNatsViolatesMoreInvariantsUnderMembershipChanges(
             @ForAll("olderVersionSchedules") FaultSchedule schedule) {
         List<Violation> violations = FaultScheduleRunner.run(schedule);
         Statistics.collect(firstViolatedInvariant(violations));

@@ -21,7 +21,7 @@ import wavetank.sim.cluster.host.ServerState;
 
 /** Tests each fault against the R3 stream ORDERS in a cluster of five servers. */
 final class ClusterFaultsTest {
-    private static final String ORDERS = "{\"name\":\"ORDERS\",\"subjects\":[\"orders.>\"],\"num_replicas\":3,"
+    private static final String ORDERS_CONFIG = "{\"name\":\"ORDERS\",\"subjects\":[\"orders.>\"],\"num_replicas\":3,"
             + "\"retention\":\"limits\",\"storage\":\"file\",\"discard\":\"old\"}";
 
     private final SimCluster cluster = new SimCluster(ClusterSpec.of(
@@ -49,7 +49,7 @@ final class ClusterFaultsTest {
         cluster.startAll();
         runFor(12 * SECOND);
         client(cluster.servers().get(0))
-                .request("$JS.API.STREAM.CREATE.ORDERS", Headers.NONE, Payload.of(ORDERS), listener);
+                .request("$JS.API.STREAM.CREATE.ORDERS", Headers.NONE, Payload.of(ORDERS_CONFIG), listener);
         runFor(12 * SECOND);
         assertThat(responses).singleElement().asString().contains("\"did_create\":true");
         responses.clear();
@@ -86,7 +86,7 @@ final class ClusterFaultsTest {
         return Objects.requireNonNull(server.serverOrNull(), server.name()).inspector();
     }
 
-    private static StreamNode orders(SimServer server) {
+    private static StreamNode ordersReplicaOn(SimServer server) {
         return Objects.requireNonNull(inspector(server).stream("APP", "ORDERS"), server.name());
     }
 
@@ -99,7 +99,7 @@ final class ClusterFaultsTest {
     }
 
     private List<SimServer> leaders() {
-        return replicas().stream().filter(s -> orders(s).isLeader()).toList();
+        return replicas().stream().filter(s -> ordersReplicaOn(s).isLeader()).toList();
     }
 
     private SimServer leader() {
@@ -109,7 +109,7 @@ final class ClusterFaultsTest {
 
     private SimServer follower() {
         return replicas().stream()
-                .filter(s -> !orders(s).isLeader())
+                .filter(s -> !ordersReplicaOn(s).isLeader())
                 .findFirst()
                 .orElseThrow();
     }
@@ -135,7 +135,7 @@ final class ClusterFaultsTest {
     private SimServer followerThatIsNotMetaLeader() {
         SimServer meta = metaLeader();
         return replicas().stream()
-                .filter(s -> !orders(s).isLeader() && s != meta)
+                .filter(s -> !ordersReplicaOn(s).isLeader() && s != meta)
                 .findFirst()
                 .orElseThrow();
     }
@@ -182,14 +182,14 @@ final class ClusterFaultsTest {
 
     @Test
     void poweredOffServerForwardsNoResponse() {
-        SimServer entry = serverWithoutReplica();
-        publish(client(entry), 1);
+        SimServer clientServer = serverWithoutReplica();
+        publish(client(clientServer), 1);
         await(
                 "the leader has the message",
                 SECOND,
-                () -> orders(leader()).store().messages() == 1);
+                () -> ordersReplicaOn(leader()).store().messages() == 1);
 
-        cluster.powerOff(entry, UnsyncedWritePolicy.KEEP);
+        cluster.powerOff(clientServer, UnsyncedWritePolicy.KEEP);
         runFor(SECOND);
 
         assertThat(responses).isEmpty();
@@ -238,7 +238,7 @@ final class ClusterFaultsTest {
         await(
                 "one leader, and the resumed server has caught up",
                 20 * SECOND,
-                () -> leaders().size() == 1 && orders(paused).store().messages() == 2);
+                () -> leaders().size() == 1 && ordersReplicaOn(paused).store().messages() == 2);
     }
 
     // ---- partition
@@ -293,9 +293,11 @@ final class ClusterFaultsTest {
                 60 * SECOND,
                 () -> leaders().size() == 1
                         && replicas().stream()
-                                .allMatch(s -> orders(s).store().messages()
-                                        == orders(leaders().get(0)).store().messages()));
-        assertThat(Objects.requireNonNull(orders(isolated).store().get(1))
+                                .allMatch(s -> ordersReplicaOn(s).store().messages()
+                                        == ordersReplicaOn(leaders().get(0))
+                                                .store()
+                                                .messages()));
+        assertThat(Objects.requireNonNull(ordersReplicaOn(isolated).store().get(1))
                         .payload()
                         .text())
                 .isEqualTo("message 0");
@@ -309,7 +311,7 @@ final class ClusterFaultsTest {
         publish(client(leader), 2);
         runFor(100 * MILLISECOND);
         assertThat(responses).containsExactly(ack(1), ack(2));
-        assertThat(orders(isolated).store().messages()).isGreaterThan(0);
+        assertThat(ordersReplicaOn(isolated).store().messages()).isGreaterThan(0);
     }
 
     // ---- restart
@@ -331,10 +333,10 @@ final class ClusterFaultsTest {
         SimServer victim = killFollowerBetweenPublishes(10, 5);
         cluster.start(victim);
         await("the replica is restored", 5 * SECOND, () -> hasReplica(victim));
-        assertThat(orders(victim).store().messages()).isBetween(1L, 10L);
-        await("all messages", 30 * SECOND, () -> orders(victim).store().messages() == 15);
-        assertThat(orders(victim).store().snapshot(0))
-                .isEqualTo(orders(leader()).store().snapshot(0));
+        assertThat(ordersReplicaOn(victim).store().messages()).isBetween(1L, 10L);
+        await("all messages", 30 * SECOND, () -> ordersReplicaOn(victim).store().messages() == 15);
+        assertThat(ordersReplicaOn(victim).store().snapshot(0))
+                .isEqualTo(ordersReplicaOn(leader()).store().snapshot(0));
     }
 
     @Test
@@ -345,10 +347,10 @@ final class ClusterFaultsTest {
         runFor(MILLISECOND);
         assertThat(hasReplica(victim)).isFalse();
         await("the replica is restored", 60 * SECOND, () -> hasReplica(victim));
-        assertThat(orders(victim).store().messages()).isZero();
-        await("all messages", 60 * SECOND, () -> orders(victim).store().messages() == 15);
-        assertThat(orders(victim).store().snapshot(0))
-                .isEqualTo(orders(leader()).store().snapshot(0));
+        assertThat(ordersReplicaOn(victim).store().messages()).isZero();
+        await("all messages", 60 * SECOND, () -> ordersReplicaOn(victim).store().messages() == 15);
+        assertThat(ordersReplicaOn(victim).store().snapshot(0))
+                .isEqualTo(ordersReplicaOn(leader()).store().snapshot(0));
         assertThat(leaders()).hasSize(1);
     }
 
@@ -362,7 +364,7 @@ final class ClusterFaultsTest {
         cluster.servers().forEach(cluster::start);
         await("a leader of ORDERS", 30 * SECOND, () -> leaders().size() == 1);
         for (SimServer server : replicas()) {
-            assertThat(orders(server).store().messages()).isEqualTo(20);
+            assertThat(ordersReplicaOn(server).store().messages()).isEqualTo(20);
         }
     }
 }

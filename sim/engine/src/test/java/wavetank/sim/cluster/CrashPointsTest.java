@@ -42,7 +42,7 @@ final class CrashPointsTest {
         request("orders", "first");
         runFor(SECOND);
         leader = cluster.servers().stream()
-                .filter(s -> orders(s).isLeader())
+                .filter(s -> ordersReplicaOn(s).isLeader())
                 .findFirst()
                 .orElseThrow();
         follower =
@@ -59,15 +59,15 @@ final class CrashPointsTest {
     }
 
     private void request(String subject, String body) {
-        SimServer entryServer = cluster.servers().stream()
+        SimServer clientServer = cluster.servers().stream()
                 .filter(SimServer::isRunning)
                 .findFirst()
                 .orElseThrow();
-        request(entryServer, subject, body);
+        request(clientServer, subject, body);
     }
 
-    private void request(SimServer entryServer, String subject, String body) {
-        cluster.connect(entryServer, "APP", "app")
+    private void request(SimServer clientServer, String subject, String body) {
+        cluster.connect(clientServer, "APP", "app")
                 .request(subject, Headers.NONE, Payload.of(body), new ResponseListener() {
                     @Override
                     public void onResponse(Headers headers, Payload payload) {
@@ -81,7 +81,7 @@ final class CrashPointsTest {
                 });
     }
 
-    private static StreamNode orders(SimServer server) {
+    private static StreamNode ordersReplicaOn(SimServer server) {
         return Objects.requireNonNull(
                 Objects.requireNonNull(server.serverOrNull()).inspector().stream("APP", "ORDERS"));
     }
@@ -163,7 +163,7 @@ final class CrashPointsTest {
 
     private void snapshot(SimServer server) {
         CrashSignal.runCrashable(
-                () -> member(server).snapshot(orders(server).store().snapshot(0), true));
+                () -> member(server).snapshot(ordersReplicaOn(server).store().snapshot(0), true));
     }
 
     @Test
@@ -182,8 +182,8 @@ final class CrashPointsTest {
         cluster.start(follower);
         runFor(20 * SECOND);
         assertThat(raftStorage(leader).firstIndex()).isEqualTo(last + 1);
-        assertThat(orders(leader).store().messages()).isEqualTo(1);
-        assertThat(orders(follower).store().messages()).isEqualTo(1);
+        assertThat(ordersReplicaOn(leader).store().messages()).isEqualTo(1);
+        assertThat(ordersReplicaOn(follower).store().messages()).isEqualTo(1);
     }
 
     // ---- apply
@@ -196,7 +196,7 @@ final class CrashPointsTest {
         assertKilled(leader);
         assertThat(responses).isEmpty();
         runFor(20 * SECOND);
-        assertThat(orders(follower).store().messages()).isEqualTo(2);
+        assertThat(ordersReplicaOn(follower).store().messages()).isEqualTo(2);
     }
 
     @Test
@@ -208,6 +208,6 @@ final class CrashPointsTest {
         assertThat(responses).isEmpty();
         cluster.start(leader);
         runFor(20 * SECOND);
-        assertThat(orders(leader).store().messages()).isEqualTo(2);
+        assertThat(ordersReplicaOn(leader).store().messages()).isEqualTo(2);
     }
 }

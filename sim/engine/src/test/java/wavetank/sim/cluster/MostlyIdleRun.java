@@ -28,7 +28,7 @@ final class MostlyIdleRun {
      * The Raft timeouts and the latencies of a run. With {@link #TINY}, several events frequently occur in the same
      * microsecond.
      */
-    enum Scale {
+    enum TimingPreset {
         NORMAL(Latency.lognormal(250, 1_000)),
         SLOW(Latency.uniform(100 * MILLISECOND, 450 * MILLISECOND)),
         FIXED(Latency.fixed(300 * MILLISECOND)),
@@ -37,7 +37,7 @@ final class MostlyIdleRun {
 
         private final Latency latency;
 
-        Scale(Latency latency) {
+        TimingPreset(Latency latency) {
             this.latency = latency;
         }
 
@@ -56,13 +56,13 @@ final class MostlyIdleRun {
         }
     }
 
-    private static final int SERVERS = 6;
-    private static final int ACTION_KINDS = 17;
+    private static final int SERVER_COUNT = 6;
+    private static final int ACTION_KIND_COUNT = 17;
 
     /** Heartbeat interval in µs. */
     private final long heartbeatInterval;
 
-    private final Scale scale;
+    private final TimingPreset timingPreset;
     private final RandomSource random;
     private final RaftSimulation simulation;
     private final List<RaftSimulationGroup> groups = new ArrayList<>();
@@ -78,24 +78,24 @@ final class MostlyIdleRun {
     private long drawCount;
     private long skippedEvents;
 
-    private MostlyIdleRun(Scale scale, long seed, boolean skipHeartbeats) {
-        this.scale = scale;
-        this.heartbeatInterval = scale.timings().heartbeat();
+    private MostlyIdleRun(TimingPreset timingPreset, long seed, boolean skipHeartbeats) {
+        this.timingPreset = timingPreset;
+        this.heartbeatInterval = timingPreset.timings().heartbeat();
         this.random = new RandomSource(seed);
-        this.capturesEveryStep = draw(2) == 0;
+        this.capturesEveryStep = nextRandom(2) == 0;
         this.simulation = new RaftSimulation(new RaftSimulation.Spec(
                 seed,
-                SERVERS,
-                scale.latency,
-                scale.disk(),
-                scale.timings(),
+                SERVER_COUNT,
+                timingPreset.latency,
+                timingPreset.disk(),
+                timingPreset.timings(),
                 RaftProfile.V2_14_5,
                 120 * heartbeatInterval,
                 20));
         simulation.skipHeartbeats(skipHeartbeats);
 
         simulation.setObserver(new EventRecorder());
-        if (draw(8) == 0) {
+        if (nextRandom(8) == 0) {
             simulation.useDatagrams();
         }
         groups.add(simulation.addGroup(0b111));
@@ -103,10 +103,12 @@ final class MostlyIdleRun {
         groups.add(simulation.addGroup(0b111110));
         groups.add(simulation.addGroup(0b1));
         groups.add(simulation.addGroup(0b110001));
-        if (draw(4) == 0) {
-            RaftSimulationGroup busy = groups.get((int) draw(groups.size()));
+        if (nextRandom(4) == 0) {
+            RaftSimulationGroup busy = groups.get((int) nextRandom(groups.size()));
             busy.every(
-                    draw(heartbeatInterval), (1 + draw(9)) * heartbeatInterval + draw(2), () -> busy.propose(() -> 50));
+                    nextRandom(heartbeatInterval),
+                    (1 + nextRandom(9)) * heartbeatInterval + nextRandom(2),
+                    () -> busy.propose(() -> 50));
         }
     }
 
@@ -143,8 +145,8 @@ final class MostlyIdleRun {
     }
 
     /** Executes a run with {@code steps} rounds of random actions. */
-    static MostlyIdleRun execute(Scale scale, long seed, int steps, boolean skipHeartbeats) {
-        MostlyIdleRun run = new MostlyIdleRun(scale, seed, skipHeartbeats);
+    static MostlyIdleRun execute(TimingPreset timingPreset, long seed, int steps, boolean skipHeartbeats) {
+        MostlyIdleRun run = new MostlyIdleRun(timingPreset, seed, skipHeartbeats);
         run.runFor(20 * run.heartbeatInterval);
         for (int i = 0; i < steps; i++) {
             run.step();
@@ -168,7 +170,7 @@ final class MostlyIdleRun {
     List<RaftNode> unquiesceAndGetNodes() {
         simulation.skipHeartbeats(false);
         List<RaftNode> nodes = new ArrayList<>();
-        for (int server = 0; server < SERVERS; server++) {
+        for (int server = 0; server < SERVER_COUNT; server++) {
             simulation.runtime().membersOf(server).forEach(member -> nodes.add(member.node()));
         }
         captureState();
@@ -180,7 +182,7 @@ final class MostlyIdleRun {
         return skippedEvents;
     }
 
-    private long draw(long bound) {
+    private long nextRandom(long bound) {
         return random.below(bound, RandomStream.NEMESIS, 7, drawCount++, 0);
     }
 
@@ -188,12 +190,12 @@ final class MostlyIdleRun {
 
     /** Optionally repairs all faults, then injects actions and lets time pass. */
     private void step() {
-        if (draw(3) == 0) {
+        if (nextRandom(3) == 0) {
             repairAll();
-            simulation.runUntil(simulation.now() + 1 + draw(20 * heartbeatInterval));
+            simulation.runUntil(simulation.now() + 1 + nextRandom(20 * heartbeatInterval));
         }
         injectActions();
-        runFor(1 + draw(new long[] {1, 3, 30, 400}[(int) draw(4)] * heartbeatInterval));
+        runFor(1 + nextRandom(new long[] {1, 3, 30, 400}[(int) nextRandom(4)] * heartbeatInterval));
     }
 
     /**
@@ -201,27 +203,27 @@ final class MostlyIdleRun {
      * as events.
      */
     private void injectActions() {
-        if (draw(2) == 0) {
+        if (nextRandom(2) == 0) {
             randomAction().run();
             groups.forEach(RaftSimulationGroup::flush);
             return;
         }
-        long at = simulation.now() + 1 + draw(3 * heartbeatInterval);
+        long at = simulation.now() + 1 + nextRandom(3 * heartbeatInterval);
         simulation.loop().at(at, randomAction());
-        for (long extraActions = draw(3); extraActions > 0; extraActions--) {
+        for (long extraActions = nextRandom(3); extraActions > 0; extraActions--) {
             Runnable next = randomAction();
-            simulation.loop().at(simulation.now() + draw(at - simulation.now()), () -> simulation
+            simulation.loop().at(simulation.now() + nextRandom(at - simulation.now()), () -> simulation
                     .loop()
                     .at(at, next));
         }
     }
 
     private Runnable randomAction() {
-        int kind = (int) draw(ACTION_KINDS);
-        int server = (int) draw(SERVERS);
-        int otherServer = (server + 1 + (int) draw(SERVERS - 1)) % SERVERS;
-        RaftSimulationGroup group = groups.get((int) draw(groups.size()));
-        long argument = draw(1_000);
+        int kind = (int) nextRandom(ACTION_KIND_COUNT);
+        int server = (int) nextRandom(SERVER_COUNT);
+        int otherServer = (server + 1 + (int) nextRandom(SERVER_COUNT - 1)) % SERVER_COUNT;
+        RaftSimulationGroup group = groups.get((int) nextRandom(groups.size()));
+        long argument = nextRandom(1_000);
         return () -> perform(kind, server, otherServer, group, argument);
     }
 
@@ -229,13 +231,13 @@ final class MostlyIdleRun {
         healAll();
         restartAll();
         reconnectAll();
-        for (int from = 0; from < SERVERS; from++) {
-            for (int to = 0; to < SERVERS; to++) {
-                simulation.setLatency(from, to, scale.latency);
+        for (int from = 0; from < SERVER_COUNT; from++) {
+            for (int to = 0; to < SERVER_COUNT; to++) {
+                simulation.setLatency(from, to, timingPreset.latency);
             }
         }
         for (RaftSimulationGroup group : groups) {
-            for (int server = 0; server < SERVERS; server++) {
+            for (int server = 0; server < SERVER_COUNT; server++) {
                 if (group.runsOn(server)) {
                     group.resumeApply(server);
                 }
@@ -246,7 +248,7 @@ final class MostlyIdleRun {
 
     private void runFor(long micros) {
         long until = simulation.now() + micros;
-        switch ((int) draw(6)) {
+        switch ((int) nextRandom(6)) {
             case 0 ->
                 simulation.runUntil(micros / 8, () -> groups.get(0).hasStableLeader() && simulation.now() % 7 == 0);
             case 1 -> {
@@ -316,7 +318,7 @@ final class MostlyIdleRun {
     }
 
     private void restartAll() {
-        for (int server = 0; server < SERVERS; server++) {
+        for (int server = 0; server < SERVER_COUNT; server++) {
             if (simulation.isPaused(server)) {
                 simulation.resume(server);
             } else if (!simulation.isUp(server)) {
@@ -326,7 +328,7 @@ final class MostlyIdleRun {
     }
 
     private void reconnectAll() {
-        for (int server = 0; server < SERVERS; server++) {
+        for (int server = 0; server < SERVER_COUNT; server++) {
             if (simulation.isUp(server)) {
                 simulation.reconnect(server);
             }
@@ -386,11 +388,11 @@ final class MostlyIdleRun {
         for (RaftSimulationGroup group : groups) {
             text.append(group.leader())
                     .append(' ')
-                    .append(group.elections())
+                    .append(group.electionCount())
                     .append(' ')
                     .append(group.applied());
             text.append(' ').append(group.digest()).append('\n');
-            for (int server = 0; server < SERVERS; server++) {
+            for (int server = 0; server < SERVER_COUNT; server++) {
                 if (group.runsOn(server)) {
                     appendState(group.node(server), text);
                 }
@@ -422,7 +424,7 @@ final class MostlyIdleRun {
         text.append(List.of(node.firstIndex(), node.logBytes(), node.termAt(node.firstIndex()), node.desiredPeers()));
         text.append(List.of(node.hadLeader(), node.isObserver(), node.isPaused(), node.hasPendingChange()));
         text.append(node.isLeader() ? node.leaderSince() : -1);
-        for (int peer = 0; peer < SERVERS; peer++) {
+        for (int peer = 0; peer < SERVER_COUNT; peer++) {
             text.append(' ')
                     .append(node.lastContact(peer))
                     .append('/')

@@ -31,21 +31,22 @@ class QuiescenceEquivalenceTest {
     };
 
     @Property(tries = 60)
-    void skippingHeartbeatsIsUnobservable(@ForAll long seed, @ForAll MostlyIdleRun.Scale scale) {
-        assertSameWithAndWithoutQuiescence(scale, seed);
+    void skippingHeartbeatsIsUnobservable(@ForAll long seed, @ForAll MostlyIdleRun.TimingPreset timingPreset) {
+        assertSameWithAndWithoutQuiescence(timingPreset, seed);
     }
 
     @Property(tries = 1_000)
     @Tag("campaign")
-    void skippingHeartbeatsIsUnobservableInManySchedules(@ForAll long seed, @ForAll MostlyIdleRun.Scale scale) {
-        assertSameWithAndWithoutQuiescence(scale, seed);
+    void skippingHeartbeatsIsUnobservableInManySchedules(
+            @ForAll long seed, @ForAll MostlyIdleRun.TimingPreset timingPreset) {
+        assertSameWithAndWithoutQuiescence(timingPreset, seed);
     }
 
     /** Fails if a new field of a node, its log or its storage is missing from {@code QuiescedNode}. */
     @Property(tries = 40)
-    void quiescencePreservesAllNodeFields(@ForAll long seed, @ForAll MostlyIdleRun.Scale scale) {
-        MostlyIdleRun quiesced = MostlyIdleRun.execute(scale, seed, STEPS, true);
-        MostlyIdleRun reference = MostlyIdleRun.execute(scale, seed, STEPS, false);
+    void quiescencePreservesAllNodeFields(@ForAll long seed, @ForAll MostlyIdleRun.TimingPreset timingPreset) {
+        MostlyIdleRun quiesced = MostlyIdleRun.execute(timingPreset, seed, STEPS, true);
+        MostlyIdleRun reference = MostlyIdleRun.execute(timingPreset, seed, STEPS, false);
         assertThat(quiesced.unquiesceAndGetNodes())
                 .usingRecursiveComparison()
                 .ignoringFieldsMatchingRegexes(IGNORED_FIELDS)
@@ -54,7 +55,7 @@ class QuiescenceEquivalenceTest {
     }
 
     @Test
-    void retainedViewStaysCurrentAcrossQuiescence() {
+    void viewObtainedBeforeQuiescenceStaysUpToDate() {
         RaftSimulation simulation = quiescedSimulation();
         RaftSimulationGroup group = simulation.addGroup(0b111);
         RaftView retained = group.node(0);
@@ -68,7 +69,7 @@ class QuiescenceEquivalenceTest {
     }
 
     @Test
-    void idleHourHandlesNoEvents() {
+    void noEventsAreHandledDuringAnIdleHour() {
         RaftSimulation simulation = quiescedSimulation();
         long events = simulation.eventCount();
         assertThat(eventsHandledDuring(simulation, HOUR)).isZero();
@@ -167,9 +168,9 @@ class QuiescenceEquivalenceTest {
         return simulation.eventCount() - events - (simulation.runtime().skippedEvents() - skippedBefore);
     }
 
-    private static void assertSameWithAndWithoutQuiescence(MostlyIdleRun.Scale scale, long seed) {
-        MostlyIdleRun quiesced = MostlyIdleRun.execute(scale, seed, STEPS, true);
-        MostlyIdleRun reference = MostlyIdleRun.execute(scale, seed, STEPS, false);
+    private static void assertSameWithAndWithoutQuiescence(MostlyIdleRun.TimingPreset timingPreset, long seed) {
+        MostlyIdleRun quiesced = MostlyIdleRun.execute(timingPreset, seed, STEPS, true);
+        MostlyIdleRun reference = MostlyIdleRun.execute(timingPreset, seed, STEPS, false);
         assertThat(quiesced.states()).isEqualTo(reference.states());
         assertThat(quiesced.events()).isEqualTo(reference.events());
         assertThat(reference.skippedEvents()).isZero();

@@ -55,9 +55,9 @@ class RaftSimulationTest {
     void disconnectedLeaderIsReplacedAndBecomesFollowerAfterReconnect() {
         RaftSimulationGroup group = addGroupAndAwaitLeader(simulation, 0b111);
         int oldLeader = group.leader();
-        long elections = group.elections();
+        long elections = group.electionCount();
         simulation.disconnect(oldLeader);
-        assertThat(simulation.runUntil(30 * SECOND, () -> group.elections() > elections))
+        assertThat(simulation.runUntil(30 * SECOND, () -> group.electionCount() > elections))
                 .isTrue();
         assertThat(group.node(oldLeader).isLeader()).isTrue();
         simulation.reconnect(oldLeader);
@@ -189,7 +189,7 @@ class RaftSimulationTest {
     }
 
     @Test
-    void entriesAllocateNothing() {
+    void replicationAllocatesNothing() {
         RaftSimulationGroup group = addGroupAndAwaitLeader(simulation, 0b111);
         Operation entries = () -> 100;
         double bytes = allocatedBytesPerRound(() -> {
@@ -206,15 +206,15 @@ class RaftSimulationTest {
         RaftSimulationGroup group = addGroupAndAwaitLeader(simulation, 0b11111);
         double bytes = allocatedBytesPerRound(() -> {
             int oldLeader = group.leader();
-            long elections = group.elections();
+            long elections = group.electionCount();
             simulation.disconnect(oldLeader);
-            while (group.elections() == elections) {
+            while (group.electionCount() == elections) {
                 simulation.step(simulation.now() + SECOND);
             }
             simulation.reconnect(oldLeader);
             simulation.runUntil(simulation.now() + 2 * SECOND);
         });
-        assertThat(group.elections()).isGreaterThan(2 * ROUNDS);
+        assertThat(group.electionCount()).isGreaterThan(2 * ROUNDS);
         assertThat(bytes).isLessThan(0.1);
     }
 

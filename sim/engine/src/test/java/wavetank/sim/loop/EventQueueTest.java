@@ -102,7 +102,7 @@ class EventQueueTest {
     void keepsOrderOfFewPendingEventsOverLongRun(
             @ForAll long seed,
             @ForAll @IntRange(min = 1, max = 20) int maxPending,
-            @ForAll @IntRange(max = 15) int scale,
+            @ForAll @IntRange(max = 15) int delayShift,
             @ForAll @IntRange(min = 1, max = 2) int groups) {
         SplittableRandom random = new SplittableRandom(seed);
         EventQueue queue = new EventQueue();
@@ -110,7 +110,7 @@ class EventQueueTest {
         long now = 0;
         for (int number = 0; number < 6_000; ) {
             if (model.heap.size() < maxPending && (model.heap.isEmpty() || random.nextInt(3) > 0)) {
-                NumberedEvent event = new NumberedEvent(now + (random.nextLong(4) << scale), number++);
+                NumberedEvent event = new NumberedEvent(now + (random.nextLong(4) << delayShift), number++);
                 event.schedulingOrder = random.nextInt(1_000) == 0 ? event.time : now;
                 event.group = random.nextInt(groups);
                 queue.schedule(event);

@@ -41,7 +41,7 @@ import wavetank.sim.natscli.stream.StreamReport;
  *       response. See {@link #CLIENT_DELAYS}.
  *   <li>The round-trip times of {@code server list} are recorded only in its output. See {@link #serverList}.
  *   <li>A leader report lists servers with equal counts in random order. See {@link #RANDOM_ORDER_CAPTURES}.
- *   <li>Four captures made in a terminal lack the trailing blank line. See {@link #TERMINAL_CAPTURES}. </ul>
+ *   <li>Four captures made in a terminal lack the trailing blank line. See {@link #CAPTURES_WITHOUT_TRAILING_BLANK_LINE}. </ul>
  */
 final class CapturedReportsTest {
     private static final int CAPTURE_COUNT = 553;
@@ -60,7 +60,7 @@ final class CapturedReportsTest {
     private static final Set<String> RANDOM_ORDER_CAPTURES =
             Set.of("oracle/03-reports-many-streams/008-stream-report-leaders");
 
-    private static final Set<String> TERMINAL_CAPTURES = Set.of(
+    private static final Set<String> CAPTURES_WITHOUT_TRAILING_BLANK_LINE = Set.of(
             "oracle/01-docs-supercluster/016-stream-info-select-prompt",
             "oracle/01-docs-supercluster/016-stream-info-select-prompt.classic",
             "oracle/01-docs-supercluster/037-server-report-jetstream-80cols",
@@ -84,7 +84,7 @@ final class CapturedReportsTest {
             assertThat(render(capture, Duration.ZERO).lines())
                     .containsExactlyInAnyOrderElementsOf(
                             capture.output().lines().toList());
-        } else if (TERMINAL_CAPTURES.contains(capture.name())) {
+        } else if (CAPTURES_WITHOUT_TRAILING_BLANK_LINE.contains(capture.name())) {
             assertThat(render(capture, Duration.ZERO).stripTrailing())
                     .isEqualTo(capture.output().stripTrailing());
         } else {

@@ -31,7 +31,8 @@ public record PromptCapture(CommandCapture capture, List<String> screens, List<S
      */
     private static final Pattern AFTER_LAST_PROMPT = Pattern.compile("HH:MM:SS Requesting leader step down of .*\\z");
 
-    private static final Pattern ECHO = Pattern.compile("(?<=HH:MM:SS Requesting leader step down of .{1,99}\n)\n");
+    private static final Pattern ECHOED_BLANK_LINE =
+            Pattern.compile("(?<=HH:MM:SS Requesting leader step down of .{1,99}\n)\n");
 
     public static List<PromptCapture> all() {
         return CommandCapture.all().stream()
@@ -84,7 +85,7 @@ public record PromptCapture(CommandCapture capture, List<String> screens, List<S
                 .replaceAll(
                         "(?s)Differences \\(-old \\+new\\):\n.*?(?=Stream |nats: error|\\? Really|\\z)",
                         "<differences>\n");
-        return ECHO.matcher(text).replaceFirst("");
+        return ECHOED_BLANK_LINE.matcher(text).replaceFirst("");
     }
 
     /** Returns whether the keys for this screen were sent after the last prompt. */

@@ -134,7 +134,7 @@ final class ReplayConnection implements CliConnection {
             return new RequestResult.Success(toPulledMessage(unsolicitedMessages.remove()));
         }
         JsonNode response = exchange.path("responses").path(0);
-        if (response.isMissingNode() || isExpired(response)) {
+        if (response.isMissingNode() || isPullRequestExpiry(response)) {
             now = now.plus(Duration.ofNanos(timeoutMicros * 1_000));
             return new RequestResult.TimedOut();
         }
@@ -144,7 +144,7 @@ final class ReplayConnection implements CliConnection {
     }
 
     @Override
-    public List<Message> requestMany(String subject, Headers headers, Payload body, GatherLimits limits) {
+    public List<Message> requestMany(String subject, Headers headers, Payload body, ResponseLimits limits) {
         JsonNode exchange = nextExchange(subject, body);
         if (exchange == null || isNoResponders(exchange.path("responses").path(0))) {
             return List.of();
@@ -238,10 +238,10 @@ final class ReplayConnection implements CliConnection {
         List<Subscription> matching = subscriptions.stream()
                 .filter(entry -> Subjects.matches(entry.subject(), subject))
                 .toList();
-        boolean routeToOnlyListener = matching.isEmpty()
+        boolean routeToOnlySubscription = matching.isEmpty()
                 && subscriptions.size() == 1
                 && (message.reply().startsWith("$JS.ACK.") || subject.startsWith("_INBOX."));
-        (routeToOnlyListener ? List.copyOf(subscriptions) : matching)
+        (routeToOnlySubscription ? List.copyOf(subscriptions) : matching)
                 .forEach(entry -> entry.listener().accept(message));
     }
 
@@ -392,7 +392,7 @@ final class ReplayConnection implements CliConnection {
      * Returns whether a response reports an expired pull request (status 408). Such a response reaches the CLI just
      * after the CLI's own timeout.
      */
-    private static boolean isExpired(JsonNode response) {
+    private static boolean isPullRequestExpiry(JsonNode response) {
         return response.path("_headers").asString("").startsWith("NATS/1.0 408");
     }
 

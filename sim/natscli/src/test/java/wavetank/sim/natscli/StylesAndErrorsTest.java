@@ -29,7 +29,7 @@ class StylesAndErrorsTest {
     private CliStyle style = CliStyle.MODERN;
     private ZoneId zone = ZoneOffset.UTC;
     private List<String> promptInputs = List.of();
-    private SortedMap<String, String> variables = new TreeMap<>();
+    private SortedMap<String, String> environmentVariables = new TreeMap<>();
     private String context = "";
     private Duration elapsed = Duration.ZERO;
     private final List<Dialer.Target> dialedTargets = new ArrayList<>();
@@ -50,7 +50,7 @@ class StylesAndErrorsTest {
         int exit = NatsCli.run(
                 List.of(args),
                 CommandIo.piped(out::append, out::append).withPrompter(prompter),
-                CliEnvironment.of(style, zone, variables, dialer).withContext(context));
+                CliEnvironment.of(style, zone, environmentVariables, dialer).withContext(context));
         elapsed = Duration.between(start, connection.now());
         return exit;
     }
@@ -229,8 +229,8 @@ class StylesAndErrorsTest {
         run("01-docs-supercluster/135-meta-step-down", "server", "cluster", "step-down");
         run("01-docs-supercluster/019-stream-ls-names", "stream", "ls", "--names");
         run("01-docs-supercluster/019-stream-ls-names", "stream", "ls", "--names", "--user", "eve", "--password", "x");
-        variables.put("NATS_USER", "bob");
-        variables.put("NATS_URL", "nats://n2-c1");
+        environmentVariables.put("NATS_USER", "bob");
+        environmentVariables.put("NATS_URL", "nats://n2-c1");
         run("01-docs-supercluster/019-stream-ls-names", "stream", "ls", "--names");
         assertThat(dialedTargets)
                 .extracting(Dialer.Target::user, Dialer.Target::password, Dialer.Target::servers)
@@ -242,7 +242,7 @@ class StylesAndErrorsTest {
     }
 
     @Test
-    void scriptedAnswersCreateAStream() {
+    void scriptedPromptInputsCreateAStream() {
         promptInputs = List.of("ORDERS_N", "ORDERS_N.*", "", "3", "", "", "", "", "", "", "", "", "", "", "");
         assertThat(run("01-docs-supercluster/004-stream-add-no-args-prompts", "stream", "add"))
                 .isZero();
@@ -279,9 +279,9 @@ class StylesAndErrorsTest {
     }
 
     @Test
-    void acceptsTheScenarioContext() {
+    void acceptsTheContextNameOfTheEnvironment() {
         context = "admin page";
-        variables.put("NATS_CONTEXT", "admin page");
+        environmentVariables.put("NATS_CONTEXT", "admin page");
         assertThat(run("01-docs-supercluster/019-stream-ls-names", "stream", "ls", "--names"))
                 .isZero();
         assertThat(out).hasToString("ORDERS\n");

@@ -27,8 +27,8 @@ record BlockIndex(
     }
 
     private static final byte MAGIC = 11;
-    private static final int TTL_VERSION = 2;
-    private static final int SCHEDULE_VERSION = 3;
+    private static final int FIRST_VERSION_WITH_TTL = 2;
+    private static final int FIRST_VERSION_WITH_SCHEDULES = 3;
     private static final int LATEST_VERSION = 4;
 
     /**
@@ -98,7 +98,7 @@ record BlockIndex(
             long lastSeq = readUvarint();
             readVarint(); // time of the last message
             boolean hasDeleted = readUvarint() > 0;
-            for (int sinceVersion : new int[] {TTL_VERSION, SCHEDULE_VERSION}) {
+            for (int sinceVersion : new int[] {FIRST_VERSION_WITH_TTL, FIRST_VERSION_WITH_SCHEDULES}) {
                 if (version >= sinceVersion) {
                     readUvarint(); // number of messages with a TTL or a schedule
                 }

@@ -110,8 +110,8 @@ public final class GoDecoder {
         if (type instanceof GoType.Struct structType && value instanceof JsonObject object) {
             return readStruct(object, structType);
         }
-        if (type instanceof GoType.SliceType list && value instanceof List<?> elements) {
-            return readList(elements, list);
+        if (type instanceof GoType.SliceType sliceType && value instanceof List<?> elements) {
+            return readList(elements, sliceType);
         }
         if (type instanceof GoType.StringMapType && value instanceof JsonObject object) {
             return readMap(object);
@@ -151,9 +151,9 @@ public final class GoDecoder {
         if (value instanceof String text && enumType.values().contains(text)) {
             return text;
         }
-        boolean isString = value instanceof String || value == JsonNull.NULL;
+        boolean isStringOrNull = value instanceof String || value == JsonNull.NULL;
         throw new UnmarshalerException(
-                isString ? enumType.unknownValueError() : typeError(jsonTypeOf(value), enumType));
+                isStringOrNull ? enumType.unknownValueError() : typeError(jsonTypeOf(value), enumType));
     }
 
     private JsonObject readStruct(JsonObject object, GoType.Struct type) {

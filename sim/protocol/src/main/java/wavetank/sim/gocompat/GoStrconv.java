@@ -14,9 +14,9 @@ public final class GoStrconv {
     }
 
     private static final Pattern DECIMAL_FLOAT = Pattern.compile("[+-]?(\\d+\\.?\\d*|\\.\\d+)([eE][+-]?\\d+)?");
-    private static final BigInteger UINT32_END = BigInteger.ONE.shiftLeft(32);
-    private static final BigInteger UINT64_END = BigInteger.ONE.shiftLeft(64);
-    private static final BigInteger INT64_END = BigInteger.ONE.shiftLeft(63);
+    private static final BigInteger UINT32_EXCLUSIVE_MAX = BigInteger.ONE.shiftLeft(32);
+    private static final BigInteger UINT64_EXCLUSIVE_MAX = BigInteger.ONE.shiftLeft(64);
+    private static final BigInteger INT64_EXCLUSIVE_MAX = BigInteger.ONE.shiftLeft(63);
 
     private GoStrconv() {}
 
@@ -45,7 +45,7 @@ public final class GoStrconv {
         BigInteger magnitude =
                 parseMagnitude("ParseInt", text, negative || text.startsWith("+") ? text.substring(1) : text);
         BigInteger value = negative ? magnitude.negate() : magnitude;
-        if (value.compareTo(INT64_END) >= 0 || value.compareTo(INT64_END.negate()) < 0) {
+        if (value.compareTo(INT64_EXCLUSIVE_MAX) >= 0 || value.compareTo(INT64_EXCLUSIVE_MAX.negate()) < 0) {
             throw new InvalidNumberException("ParseInt", text, "value out of range");
         }
         return value.longValue();
@@ -64,7 +64,7 @@ public final class GoStrconv {
     }
 
     public static long parseUint32(String text) throws InvalidNumberException {
-        return parseUnsigned(text, UINT32_END);
+        return parseUnsigned(text, UINT32_EXCLUSIVE_MAX);
     }
 
     /**
@@ -72,7 +72,7 @@ public final class GoStrconv {
      * {@link Long#toUnsignedString(long)}.
      */
     public static long parseUint64(String text) throws InvalidNumberException {
-        return parseUnsigned(text, UINT64_END);
+        return parseUnsigned(text, UINT64_EXCLUSIVE_MAX);
     }
 
     private static long parseUnsigned(String text, BigInteger limit) throws InvalidNumberException {

@@ -42,7 +42,7 @@ public final class GoTime {
     /** Parses an RFC 3339 timestamp, or returns null if the string is invalid. */
     static @Nullable Instant tryParse(String text) {
         try {
-            if (hasUtcShape(text)) {
+            if (hasUtcFormat(text)) {
                 return parseUtc(text);
             }
             return text.indexOf('T') == 10 ? OffsetDateTime.parse(text).toInstant() : null;
@@ -55,7 +55,7 @@ public final class GoTime {
      * Returns whether the string has the UTC format that NATS servers write, with a trailing {@code Z}. Such timestamps
      * are frequent in responses, so they are parsed on a fast path.
      */
-    private static boolean hasUtcShape(String text) {
+    private static boolean hasUtcFormat(String text) {
         int end = text.length() - 1;
         if (end != SECONDS_TEMPLATE.length()
                 && (end < FRACTION_START || end > FRACTION_START + 9 || text.charAt(FRACTION_START - 1) != '.')) {

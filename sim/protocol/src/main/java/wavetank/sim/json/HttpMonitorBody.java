@@ -20,7 +20,7 @@ public final class HttpMonitorBody {
     /** Returns the compact HEALTHZ body without its status code, or empty for an error response. */
     public static Optional<String> health(byte[] response) {
         return rawField(response, "data")
-                .map(WireJson::utf8)
+                .map(WireJson::decodeUtf8)
                 .map(text -> text.replaceFirst(",\"status_code\":\\d+", ""));
     }
 
@@ -51,7 +51,7 @@ public final class HttpMonitorBody {
             while (object[keyEnd] != '"') {
                 keyEnd++;
             }
-            String key = WireJson.utf8(Arrays.copyOfRange(object, fieldStart + 1, keyEnd));
+            String key = WireJson.decodeUtf8(Arrays.copyOfRange(object, fieldStart + 1, keyEnd));
             int valueStart = keyEnd + 2;
             int valueEnd = valueStart + lengthOfValue(object, valueStart);
             if (key.equals(name)) {
@@ -63,8 +63,8 @@ public final class HttpMonitorBody {
     }
 
     private static int lengthOfValue(byte[] object, int from) {
-        byte[] fromValue = Arrays.copyOfRange(object, from, object.length);
-        GoScanner scanner = new GoScanner(fromValue);
+        byte[] remainingBytes = Arrays.copyOfRange(object, from, object.length);
+        GoScanner scanner = new GoScanner(remainingBytes);
         scanner.skipValue();
         return scanner.offset();
     }

@@ -19,40 +19,41 @@ final class MonitorRequestJson {
     /**
      * Parses a monitoring request. An unknown endpoint is treated as one that takes no body.
      *
-     * @param service the endpoint name, which is the last token of the request subject
+     * @param endpoint the endpoint name, which is the last token of the request subject
      */
-    static ApiRequest read(String service, byte[] body) {
-        return switch (service) {
+    static ApiRequest read(String endpoint, byte[] body) {
+        return switch (endpoint) {
             case "IDZ" -> new ApiRequest.Monitor(new MonitorOptions.Idz(), EventFilter.ALL); // IDZ ignores its body.
             case "VARZ" -> read(body, RequestTypes.VARZ, in -> new MonitorOptions.Varz());
             case "EXPVARZ" -> read(body, RequestTypes.VARZ, in -> new MonitorOptions.Expvarz());
             case "INFO" -> read(body, RequestTypes.ACCOUNT_INFO, in -> new MonitorOptions.AccountInfo());
-            case "HEALTHZ" -> bind(body, RequestTypes.HEALTHZ, MonitorOptions.Healthz.class);
-            case "RAFTZ" -> bind(body, RequestTypes.RAFTZ, MonitorOptions.Raftz.class);
-            case "CONNZ" -> bind(body, RequestTypes.CONNZ, MonitorOptions.Connz.class);
-            case "ROUTEZ" -> bind(body, RequestTypes.ROUTEZ, MonitorOptions.Routez.class);
-            case "GATEWAYZ" -> bind(body, RequestTypes.GATEWAYZ, MonitorOptions.Gatewayz.class);
-            case "LEAFZ" -> bind(body, RequestTypes.LEAFZ, MonitorOptions.Leafz.class);
-            case "ACCOUNTZ" -> bind(body, RequestTypes.ACCOUNTZ, MonitorOptions.Accountz.class);
-            case "SUBSZ" -> bind(body, RequestTypes.SUBSZ, MonitorOptions.Subsz.class);
-            case "ACCSTATZ", "STATZ" -> bind(body, RequestTypes.ACCSTATZ, MonitorOptions.Accstatz.class);
-            case "IPQUEUESZ" -> bind(body, RequestTypes.IPQUEUESZ, MonitorOptions.Ipqueuesz.class);
-            case "PROFILEZ" -> bind(body, RequestTypes.PROFILEZ, MonitorOptions.Profilez.class);
-            case "KICK" -> bind(body, RequestTypes.KICK, MonitorOptions.Kick.class);
+            case "HEALTHZ" -> readWithOptions(body, RequestTypes.HEALTHZ, MonitorOptions.Healthz.class);
+            case "RAFTZ" -> readWithOptions(body, RequestTypes.RAFTZ, MonitorOptions.Raftz.class);
+            case "CONNZ" -> readWithOptions(body, RequestTypes.CONNZ, MonitorOptions.Connz.class);
+            case "ROUTEZ" -> readWithOptions(body, RequestTypes.ROUTEZ, MonitorOptions.Routez.class);
+            case "GATEWAYZ" -> readWithOptions(body, RequestTypes.GATEWAYZ, MonitorOptions.Gatewayz.class);
+            case "LEAFZ" -> readWithOptions(body, RequestTypes.LEAFZ, MonitorOptions.Leafz.class);
+            case "ACCOUNTZ" -> readWithOptions(body, RequestTypes.ACCOUNTZ, MonitorOptions.Accountz.class);
+            case "SUBSZ" -> readWithOptions(body, RequestTypes.SUBSZ, MonitorOptions.Subsz.class);
+            case "ACCSTATZ", "STATZ" -> readWithOptions(body, RequestTypes.ACCSTATZ, MonitorOptions.Accstatz.class);
+            case "IPQUEUESZ" -> readWithOptions(body, RequestTypes.IPQUEUESZ, MonitorOptions.Ipqueuesz.class);
+            case "PROFILEZ" -> readWithOptions(body, RequestTypes.PROFILEZ, MonitorOptions.Profilez.class);
+            case "KICK" -> readWithOptions(body, RequestTypes.KICK, MonitorOptions.Kick.class);
             default -> RequestReader.expectNoBody(body);
         };
     }
 
-    private static ApiRequest bind(byte[] body, GoType.Struct goType, Class<? extends MonitorOptions> type) {
+    private static ApiRequest readWithOptions(byte[] body, GoType.Struct goType, Class<? extends MonitorOptions> type) {
         return read(body, goType, in -> ApiJson.read(in, type));
     }
 
-    private static ApiRequest read(byte[] body, GoType.Struct type, Function<JsonObject, MonitorOptions> options) {
+    private static ApiRequest read(
+            byte[] body, GoType.Struct type, Function<JsonObject, MonitorOptions> optionsParser) {
         if (body.length == 0) {
-            return new ApiRequest.Monitor(options.apply(new JsonObject(Map.of())), EventFilter.ALL);
+            return new ApiRequest.Monitor(optionsParser.apply(new JsonObject(Map.of())), EventFilter.ALL);
         }
         return RequestReader.readLenient(
-                body, type, in -> new ApiRequest.Monitor(options.apply(in), RequestReader.readFilter(in)));
+                body, type, in -> new ApiRequest.Monitor(optionsParser.apply(in), RequestReader.readFilter(in)));
     }
 
     static void write(GoJsonWriter out, ApiRequest.Monitor request) {

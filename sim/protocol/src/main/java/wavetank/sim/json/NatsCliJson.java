@@ -58,7 +58,7 @@ public final class NatsCliJson {
     }
 
     /** Formats the output of {@code nats rtt --json} for one server, measured at {@code time}. */
-    public static String roundTrip(String url, Instant time, long nanos) {
+    public static String roundTripTime(String url, Instant time, long nanos) {
         byte[] target = GoJsonWriter.object(out -> {
             out.string("url", url);
             out.objects("results", List.of(url), (nested, address) -> {

@@ -46,8 +46,8 @@ public final class RequestReader {
         return switch (group) {
             case "STREAM" -> readStreamRequest(verb, subVerb, bytes);
             case "CONSUMER" -> readConsumerRequest(verb, subVerb, bytes);
-            case "META" -> readOptional(bytes, RequestTypes.STEP_DOWN, bind(ApiRequest.StepDown.class));
-            case "SERVER" -> readUnlessEmpty(bytes, RequestTypes.SERVER_REMOVE, bind(ApiRequest.ServerRemove.class));
+            case "META" -> readOptional(bytes, RequestTypes.STEP_DOWN, mapperFor(ApiRequest.StepDown.class));
+            case "SERVER" -> readRequired(bytes, RequestTypes.SERVER_REMOVE, mapperFor(ApiRequest.ServerRemove.class));
             case "DIRECT" -> readLenient(bytes, RequestTypes.MESSAGE_GET, RequestReader::readMessageGet);
             case "ACCOUNT" -> verb.equals("STREAM") && subVerb.equals("MOVE") ? readMove(bytes) : new Empty();
             case "INFO" -> new Empty();
@@ -65,42 +65,44 @@ public final class RequestReader {
         return switch (verb) {
             case "CREATE" -> readStrict(body, RequestTypes.STREAM, RequestReader::readStreamCreate);
             case "UPDATE" -> readStrict(body, RequestTypes.STREAM, RequestReader::readStreamUpdate);
-            case "NAMES" -> readOptional(body, RequestTypes.STREAM_NAMES, bind(ApiRequest.StreamPage.class));
-            case "LIST" -> readOptional(body, RequestTypes.STREAM_LIST, bind(ApiRequest.StreamPage.class));
-            case "INFO" -> readOptional(body, RequestTypes.STREAM_INFO, bind(ApiRequest.StreamDetails.class));
-            case "PURGE" -> readOptional(body, RequestTypes.PURGE, bind(ApiRequest.StreamPurge.class));
-            case "LEADER" -> readOptional(body, RequestTypes.STEP_DOWN, bind(ApiRequest.StepDown.class));
-            case "PEER" -> readUnlessEmpty(body, RequestTypes.PEER_REMOVE, bind(ApiRequest.PeerRemove.class));
+            case "NAMES" -> readOptional(body, RequestTypes.STREAM_NAMES, mapperFor(ApiRequest.StreamPage.class));
+            case "LIST" -> readOptional(body, RequestTypes.STREAM_LIST, mapperFor(ApiRequest.StreamPage.class));
+            case "INFO" -> readOptional(body, RequestTypes.STREAM_INFO, mapperFor(ApiRequest.StreamDetails.class));
+            case "PURGE" -> readOptional(body, RequestTypes.PURGE, mapperFor(ApiRequest.StreamPurge.class));
+            case "LEADER" -> readOptional(body, RequestTypes.STEP_DOWN, mapperFor(ApiRequest.StepDown.class));
+            case "PEER" -> readRequired(body, RequestTypes.PEER_REMOVE, mapperFor(ApiRequest.PeerRemove.class));
             case "MSG" -> readMessageRequest(subVerb, body);
-            case "SNAPSHOT" -> readUnlessEmpty(body, RequestTypes.BACKUP, bind(ApiRequest.StreamBackup.class));
-            case "RESTORE" -> readUnlessEmpty(body, RequestTypes.RESTORE, bind(ApiRequest.StreamRestore.class));
+            case "SNAPSHOT" -> readRequired(body, RequestTypes.BACKUP, mapperFor(ApiRequest.StreamBackup.class));
+            case "RESTORE" -> readRequired(body, RequestTypes.RESTORE, mapperFor(ApiRequest.StreamRestore.class));
             default -> expectNoBody(body);
         };
     }
 
     private static ApiRequest readMove(byte[] body) {
-        return readStrict(body, RequestTypes.MOVE, bind(ApiRequest.StreamMove.class));
+        return readStrict(body, RequestTypes.MOVE, mapperFor(ApiRequest.StreamMove.class));
     }
 
     private static ApiRequest readMessageRequest(String verb, byte[] body) {
         return verb.equals("DELETE")
-                ? readUnlessEmpty(body, RequestTypes.MESSAGE_DELETE, bind(ApiRequest.MessageDelete.class))
-                : readUnlessEmpty(body, RequestTypes.MESSAGE_GET, RequestReader::readMessageGet);
+                ? readRequired(body, RequestTypes.MESSAGE_DELETE, mapperFor(ApiRequest.MessageDelete.class))
+                : readRequired(body, RequestTypes.MESSAGE_GET, RequestReader::readMessageGet);
     }
 
     private static ApiRequest readConsumerRequest(String verb, String subVerb, byte[] body) {
         return switch (verb) {
-            case "CREATE" -> readStrict(body, RequestTypes.CONSUMER, bind(ApiRequest.ConsumerCreate.class));
+            case "CREATE" -> readStrict(body, RequestTypes.CONSUMER, mapperFor(ApiRequest.ConsumerCreate.class));
             case "DURABLE" ->
                 subVerb.equals("CREATE")
-                        ? readStrict(body, RequestTypes.CONSUMER, bind(ApiRequest.ConsumerCreate.class))
+                        ? readStrict(body, RequestTypes.CONSUMER, mapperFor(ApiRequest.ConsumerCreate.class))
                         : expectNoBody(body);
-            case "NAMES", "LIST" -> readOptional(body, RequestTypes.CONSUMERS, bind(ApiRequest.ConsumerPage.class));
-            case "LEADER" -> readOptional(body, RequestTypes.STEP_DOWN, bind(ApiRequest.StepDown.class));
+            case "NAMES", "LIST" ->
+                readOptional(body, RequestTypes.CONSUMERS, mapperFor(ApiRequest.ConsumerPage.class));
+            case "LEADER" -> readOptional(body, RequestTypes.STEP_DOWN, mapperFor(ApiRequest.StepDown.class));
             case "MSG" -> readPullRequest(body);
             case "PAUSE" -> readOptional(body, RequestTypes.PAUSE, in -> new ApiRequest.Pause(in.time("pause_until")));
-            case "RESET" -> readLenient(body, RequestTypes.RESET, bind(ApiRequest.Reset.class));
-            case "UNPIN" -> toRequest(GoDecoder.decodeLenient(body, RequestTypes.UNPIN), bind(ApiRequest.Unpin.class));
+            case "RESET" -> readLenient(body, RequestTypes.RESET, mapperFor(ApiRequest.Reset.class));
+            case "UNPIN" ->
+                toRequest(GoDecoder.decodeLenient(body, RequestTypes.UNPIN), mapperFor(ApiRequest.Unpin.class));
             default -> expectNoBody(body);
         };
     }
@@ -120,12 +122,11 @@ public final class RequestReader {
     private static ApiRequest readOptional(byte[] body, GoType.Struct type, Function<JsonObject, ApiRequest> mapper) {
         GoScanner scanner = new GoScanner(body);
         boolean startsLikeJson = !scanner.atEnd() && (body[scanner.offset()] == '{' || body[scanner.offset()] == '[');
-        return startsLikeJson ? readUnlessEmpty(body, type, mapper) : new Empty();
+        return startsLikeJson ? readRequired(body, type, mapper) : new Empty();
     }
 
     /** Parses a required body. An empty one yields {@link Empty}, which the handler rejects. */
-    private static ApiRequest readUnlessEmpty(
-            byte[] body, GoType.Struct type, Function<JsonObject, ApiRequest> mapper) {
+    private static ApiRequest readRequired(byte[] body, GoType.Struct type, Function<JsonObject, ApiRequest> mapper) {
         return isEmpty(body) ? new Empty() : readStrict(body, type, mapper);
     }
 
@@ -211,8 +212,8 @@ public final class RequestReader {
      * alias for STATSZ.
      */
     private static ApiRequest readSystemRequest(String subject, byte[] body) {
-        String service = subject.substring(subject.lastIndexOf('.') + 1);
-        return switch (service) {
+        String endpoint = subject.substring(subject.lastIndexOf('.') + 1);
+        return switch (endpoint) {
             case "PING", "STATSZ" ->
                 body.length == 0
                         ? new ApiRequest.Statsz(EventFilter.ALL)
@@ -224,7 +225,7 @@ public final class RequestReader {
                                 body,
                                 RequestTypes.JSZ,
                                 in -> new ApiRequest.Jsz(ApiJson.read(in, JszOptions.class), readFilter(in)));
-            default -> MonitorRequestJson.read(service, body);
+            default -> MonitorRequestJson.read(endpoint, body);
         };
     }
 
@@ -232,7 +233,7 @@ public final class RequestReader {
         return ApiJson.read(in, EventFilter.class);
     }
 
-    private static Function<JsonObject, ApiRequest> bind(Class<? extends ApiRequest> type) {
+    private static Function<JsonObject, ApiRequest> mapperFor(Class<? extends ApiRequest> type) {
         return in -> ApiJson.read(in, type);
     }
 }

@@ -26,7 +26,7 @@ public final class RequestWriter {
     }
 
     /** Returns the body of a consumer pause request. */
-    public static Payload pauseUntil(Instant time) {
+    public static Payload consumerPause(Instant time) {
         return Payload.of(GoJsonWriter.object(out -> out.time("pause_until", time)));
     }
 

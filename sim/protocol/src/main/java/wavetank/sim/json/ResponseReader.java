@@ -35,7 +35,7 @@ public final class ResponseReader {
     public static ApiResponse read(Payload body) {
         JsonObject in = JsonObject.parse(body.toBytes());
         if (in.has("type")) {
-            return readTyped(in);
+            return readByTypeField(in);
         }
         if (in.has("server")) {
             return readSystemResponse(in);
@@ -76,7 +76,7 @@ public final class ResponseReader {
         return MonitorDataJson.read(JsonObject.parse(body.toBytes()));
     }
 
-    private static ApiResponse readTyped(JsonObject in) {
+    private static ApiResponse readByTypeField(JsonObject in) {
         String fullType = in.string("type");
         String type = fullType.startsWith(ResponseWriter.TYPE_PREFIX)
                 ? fullType.substring(ResponseWriter.TYPE_PREFIX.length())

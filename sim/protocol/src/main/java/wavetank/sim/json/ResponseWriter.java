@@ -25,7 +25,7 @@ public final class ResponseWriter {
     private static final String RESTORE_RESPONSE_TYPE = "stream_restore_response";
 
     /** The {@code type} of each response whose other fields are exactly the components of its record. */
-    private static final Map<Class<?>, String> BOUND_TYPES = Map.of(
+    private static final Map<Class<?>, String> TYPE_BY_RESPONSE_CLASS = Map.of(
             ApiResponse.StreamNames.class, "stream_names_response",
             ApiResponse.StreamList.class, "stream_list_response",
             ApiResponse.ConsumerNames.class, "consumer_names_response",
@@ -59,7 +59,7 @@ public final class ResponseWriter {
             out.string("stream", failed.stream());
             out.number("seq", 0);
         } else if (!tryWriteFlowControl(out, response)) {
-            writeTyped(out, response);
+            writeJetStreamApiResponse(out, response);
         }
     }
 
@@ -112,7 +112,7 @@ public final class ResponseWriter {
     }
 
     /** Writes a {@code $JS.API} response, which starts with its type. */
-    private static void writeTyped(GoJsonWriter out, ApiResponse response) {
+    private static void writeJetStreamApiResponse(GoJsonWriter out, ApiResponse response) {
         if (response instanceof ApiResponse.Failed failed) {
             writeFailed(out, failed);
         } else if (response instanceof ApiResponse.Stream stream) {
@@ -150,7 +150,7 @@ public final class ResponseWriter {
             writeType(out, "account_info_response");
             ApiJson.writeFields(out, account.info());
         } else {
-            writeType(out, Objects.requireNonNull(BOUND_TYPES.get(response.getClass())));
+            writeType(out, Objects.requireNonNull(TYPE_BY_RESPONSE_CLASS.get(response.getClass())));
             ApiJson.writeFields(out, response);
         }
     }

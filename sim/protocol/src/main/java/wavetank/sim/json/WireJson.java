@@ -46,7 +46,7 @@ public final class WireJson {
                 out.boolUnlessFalse("acc_is_sys", message.systemAccount());
             }
             out.number("api_lvl", API_LEVEL);
-            out.string("xkey", exchangeKey(message.serverId()));
+            out.string("xkey", placeholderCurveKey(message.serverId()));
         });
     }
 
@@ -54,7 +54,7 @@ public final class WireJson {
      * Returns a placeholder for the server's public curve key: {@code X} plus 55 characters. The simulator encrypts
      * nothing.
      */
-    private static String exchangeKey(String serverId) {
+    private static String placeholderCurveKey(String serverId) {
         byte[] seed = NameHash.digest(serverId).getBytes(StandardCharsets.US_ASCII);
         return "X" + BaseEncoding.base32().encode(seed).substring(0, 55);
     }
@@ -140,7 +140,7 @@ public final class WireJson {
     }
 
     /** Decodes a body as UTF-8. */
-    public static String utf8(byte[] body) {
+    public static String decodeUtf8(byte[] body) {
         return new String(body, StandardCharsets.UTF_8);
     }
 }

@@ -21,7 +21,7 @@ public final class ClientOperationParser {
     private static final String UNKNOWN_OPERATION = "Unknown Protocol Operation";
     private static final String CONTROL_LINE_TOO_LONG = "maximum control line exceeded";
     private static final String PAYLOAD_TOO_LARGE = "Maximum Payload Violation";
-    private static final String NO_ERROR_MESSAGE = "";
+    private static final String CLOSE_WITHOUT_ERROR_MESSAGE = "";
     private static final byte[] NO_BYTES = new byte[0];
     private static final byte[] PUB = ascii("PUB");
     private static final byte[] HPUB = ascii("HPUB");
@@ -115,7 +115,7 @@ public final class ClientOperationParser {
             return false;
         }
         if (lineFeed == end) {
-            return rejectUnknownOperation(out);
+            return rejectIfUnknownOperation(out);
         }
         int lineEnd = lineFeed > start && buffer[lineFeed - 1] == '\r' ? lineFeed - 1 : lineFeed;
         int lineStart = start;
@@ -128,7 +128,7 @@ public final class ClientOperationParser {
      * Rejects an incomplete line if its first byte cannot start any operation. Always returns false, which stops the
      * parse loop.
      */
-    private boolean rejectUnknownOperation(Consumer<ClientOperation> out) {
+    private boolean rejectIfUnknownOperation(Consumer<ClientOperation> out) {
         if (end > start && "CPSUH+-I".indexOf(Character.toUpperCase((char) (buffer[start] & 0xff))) < 0) {
             fail(UNKNOWN_OPERATION, out);
         }
@@ -228,7 +228,7 @@ public final class ClientOperationParser {
     private void parseConnect(byte[] json, Consumer<ClientOperation> out) {
         ConnectOptions options = WireJson.readConnect(json);
         if (options == null) {
-            fail(NO_ERROR_MESSAGE, out);
+            fail(CLOSE_WITHOUT_ERROR_MESSAGE, out);
         } else {
             headersDisabled = !options.headers();
             out.accept(new ClientOperation.Connect(options));
@@ -241,7 +241,7 @@ public final class ClientOperationParser {
         } else if (tokenCount == 4) {
             out.accept(new ClientOperation.Subscribe(token(1), token(2), token(3)));
         } else {
-            fail(NO_ERROR_MESSAGE, out);
+            fail(CLOSE_WITHOUT_ERROR_MESSAGE, out);
         }
     }
 
@@ -251,7 +251,7 @@ public final class ClientOperationParser {
         } else if (tokenCount == 3) {
             out.accept(new ClientOperation.Unsubscribe(token(1), Math.max(0, parseSize(2))));
         } else {
-            fail(NO_ERROR_MESSAGE, out);
+            fail(CLOSE_WITHOUT_ERROR_MESSAGE, out);
         }
     }
 
@@ -260,13 +260,13 @@ public final class ClientOperationParser {
     private void parsePublish(boolean hasHeaders, Consumer<ClientOperation> out) {
         int subjectCount = tokenCount - (hasHeaders ? 3 : 2);
         if ((hasHeaders && headersDisabled) || (subjectCount != 1 && subjectCount != 2)) {
-            fail(NO_ERROR_MESSAGE, out);
+            fail(CLOSE_WITHOUT_ERROR_MESSAGE, out);
             return;
         }
         long total = parseSize(tokenCount - 1);
         long headers = hasHeaders ? parseSize(tokenCount - 2) : 0;
         if (total < 0 || headers < 0 || headers > total) {
-            fail(NO_ERROR_MESSAGE, out);
+            fail(CLOSE_WITHOUT_ERROR_MESSAGE, out);
         } else if (total > MAX_PAYLOAD) {
             fail(PAYLOAD_TOO_LARGE, out);
         } else {

@@ -73,9 +73,9 @@ final class BackupArchiveTest {
         assertThat(consumers.stream().map(StreamBackup.Consumer::name)).containsExactly("IDLE", "PICK");
         StreamBackup.Consumer pick = consumers.get(1);
         assertThat(pick.config().ackWaitNanos()).isEqualTo(1_000_000_000);
-        assertThat(pick.state().deliveredConsumer()).isEqualTo(5);
-        assertThat(pick.state().deliveredStream()).isEqualTo(12);
-        assertThat(pick.state().floorStream()).isEqualTo(8);
+        assertThat(pick.state().deliveredConsumerSeq()).isEqualTo(5);
+        assertThat(pick.state().deliveredStreamSeq()).isEqualTo(12);
+        assertThat(pick.state().ackFloorStreamSeq()).isEqualTo(8);
         assertThat(pick.state().pending().keySet()).containsExactly(9L, 10L, 11L);
         assertThat(pick.state().redelivered()).containsEntry(9L, 1);
     }
@@ -90,7 +90,7 @@ final class BackupArchiveTest {
 
     /** Flips bits in the tar data and compresses it again, so that the outer checksums stay valid. */
     @Property(tries = 500)
-    void corruptFilesNeverThrow(@ForAll @Size(min = 1, max = 5) List<@IntRange(max = 1 << 20) Integer> bits)
+    void readingCorruptFilesNeverThrows(@ForAll @Size(min = 1, max = 5) List<@IntRange(max = 1 << 20) Integer> bits)
             throws IOException {
         S2Reader reader = new S2Reader();
         reader.feed(SHOP);

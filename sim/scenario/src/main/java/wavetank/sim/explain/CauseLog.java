@@ -61,7 +61,7 @@ final class CauseLog implements ClusterObserver {
     private final long targetStep;
     private final LongSupplier currentStep;
     private final SortedMap<String, Deque<Cause>> eventsByMember = new TreeMap<>();
-    private @Nullable Cause lastExternal;
+    private @Nullable Cause lastExternalEvent;
     private @Nullable Cause lastEvent;
     private @Nullable Cause targetEvent;
 
@@ -101,7 +101,7 @@ final class CauseLog implements ClusterObserver {
         return eventsByMember.computeIfAbsent(group + " " + server, key -> new ArrayDeque<>());
     }
 
-    private void remember(String group, int server, Cause cause) {
+    private void addRecentEvent(String group, int server, Cause cause) {
         Deque<Cause> events = recentEvents(group, server);
         events.addLast(cause);
         if (events.size() > MAX_EVENTS_PER_MEMBER) {
@@ -115,10 +115,10 @@ final class CauseLog implements ClusterObserver {
         for (Cause candidate : recentEvents(group, m.from)) {
             predecessor = candidate.time == m.scheduledAt() ? candidate : predecessor;
         }
-        if (predecessor == null && lastExternal != null && lastExternal.time == m.scheduledAt()) {
-            predecessor = lastExternal;
+        if (predecessor == null && lastExternalEvent != null && lastExternalEvent.time == m.scheduledAt()) {
+            predecessor = lastExternalEvent;
         }
-        remember(
+        addRecentEvent(
                 group,
                 m.to,
                 record(now, m.to, group + ": receives from #" + m.from + " " + m.toMessage(), predecessor));
@@ -132,19 +132,19 @@ final class CauseLog implements ClusterObserver {
     public void afterStep(long now, String group, RaftView view) {
         Cause newest = recentEvents(group, view.self()).peekLast();
         if (newest == null || newest.step != currentStep.getAsLong()) {
-            boolean isExternal = lastExternal != null && lastExternal.time == now;
+            boolean isExternal = lastExternalEvent != null && lastExternalEvent.time == now;
             String description = isExternal ? "handles an external event" : "a timer fires";
-            remember(
+            addRecentEvent(
                     group,
                     view.self(),
-                    record(now, view.self(), group + ": " + description, isExternal ? lastExternal : null));
+                    record(now, view.self(), group + ": " + description, isExternal ? lastExternalEvent : null));
         }
     }
 
     @Override
     public void onLeadershipChange(long now, String group, int server, boolean leader, long term) {
         String description = leader ? "becomes leader, term " : "is not leader, term ";
-        remember(
+        addRecentEvent(
                 group,
                 server,
                 record(
@@ -156,11 +156,11 @@ final class CauseLog implements ClusterObserver {
 
     @Override
     public void onClientSend(long now, String user, String subject) {
-        lastExternal = record(now, -1, "client: " + user + " -> " + subject, null);
+        lastExternalEvent = record(now, -1, "client: " + user + " -> " + subject, null);
     }
 
     @Override
     public void onServerStateChange(long now, int server, ServerState state) {
-        lastExternal = record(now, server, "becomes " + state, null);
+        lastExternalEvent = record(now, server, "becomes " + state, null);
     }
 }

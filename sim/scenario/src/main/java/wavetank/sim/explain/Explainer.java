@@ -78,7 +78,7 @@ public final class Explainer {
         String text = String.join(" ", words);
         GroupRef group;
         try {
-            group = NameParser.group(text);
+            group = NameParser.parseGroup(text);
         } catch (SyntaxException e) {
             throw new InvalidQuestionException("'" + String.join(" ", arguments)
                     + "' is not a group: expected a stream, 'STREAM > CONSUMER' or meta");

@@ -88,12 +88,12 @@ final class LeaderExplainer {
         facts.put("leaderless_us", election.lostAt() < 0 ? -1 : election.announcedAt() - election.lostAt());
         lines.add(TextLayout.justify(
                         group.text() + ": " + leader.name() + " has been leader since "
-                                + formatClock(election.announcedAt()) + ", term " + election.term()
+                                + formatTimestamp(election.announcedAt()) + ", term " + election.term()
                                 + raftGroupSuffix(raftGroup, group),
                         leaderlessNote)
                 .stripTrailing());
         addSteps(election);
-        lines.add("  " + formatClock(election.announcedAt()) + "  " + leader.name()
+        lines.add("  " + formatTimestamp(election.announcedAt()) + "  " + leader.name()
                 + " applies that entry and starts serving as leader");
         facts.put("votes_of", context.peers(group).stream().map(SimServer::name).toList());
     }
@@ -102,7 +102,7 @@ final class LeaderExplainer {
         List<Object> stepFacts = new ArrayList<>();
         for (ElectionStep step : election.steps()) {
             String text = describe(step, election);
-            lines.addAll(TextLayout.wrap("  " + formatClock(step.time()) + "  " + text, 16));
+            lines.addAll(TextLayout.wrap("  " + formatTimestamp(step.time()) + "  " + text, 16));
             Map<String, Object> fact = new LinkedHashMap<>();
             fact.put("at_us", context.toRunTime(step.time()));
             fact.put("server", serverName(step.server()));
@@ -142,7 +142,7 @@ final class LeaderExplainer {
         Matcher contact = LAST_CONTACT.matcher(details);
         while (contact.find()) {
             contacts.add(serverName(Integer.parseInt(contact.group(1))) + " at "
-                    + formatClock(Long.parseLong(contact.group(2))));
+                    + formatTimestamp(Long.parseLong(contact.group(2))));
         }
         return contacts.isEmpty() ? "" : "; last seen by " + String.join(", ", contacts);
     }
@@ -151,7 +151,7 @@ final class LeaderExplainer {
         return context.cluster().servers().get(server).name();
     }
 
-    private String formatClock(long at) {
+    private String formatTimestamp(long at) {
         return TextLayout.formatClock(context.toRunTime(at));
     }
 }

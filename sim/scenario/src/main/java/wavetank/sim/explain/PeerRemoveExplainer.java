@@ -37,7 +37,7 @@ final class PeerRemoveExplainer {
     private static final Pattern ERROR = Pattern.compile("\"err_code\":(\\d+),\"description\":\"([^\"]*)\"");
 
     /** The assignments of a stream and its consumers. */
-    private record Asset(StreamAssignment stream, SortedMap<String, ConsumerAssignment> consumers) {}
+    private record StreamWithConsumers(StreamAssignment stream, SortedMap<String, ConsumerAssignment> consumers) {}
 
     private final ExplainContext context;
     private final Explainer explainer;
@@ -73,7 +73,7 @@ final class PeerRemoveExplainer {
     private void explainServerRemoval(SimServer removed) {
         facts.put("server", removed.name());
         ExplainContext.Fork fork = context.fork();
-        SortedMap<String, Asset> before = assets(fork);
+        SortedMap<String, StreamWithConsumers> before = streamsWithConsumers(fork);
         RaftView meta = fork.leader(new GroupRef.Meta())
                 .map(leader -> fork.view(leader, new GroupRef.Meta()))
                 .orElse(null);
@@ -84,8 +84,8 @@ final class PeerRemoveExplainer {
         if (reportIfRejected("Removing " + removed.name() + " from " + removed.cluster(), response)) {
             return;
         }
-        settle(fork, groupsWithQuorumBefore, () -> areStreamsReassigned(fork, removed, before));
-        RemovalEffects effects = computeEffects(fork, before, assets(fork), removed);
+        awaitReassignmentAndCatchUp(fork, groupsWithQuorumBefore, () -> areStreamsReassigned(fork, removed, before));
+        RemovalEffects effects = computeEffects(fork, before, streamsWithConsumers(fork), removed);
         lines.add("Removing " + removed.name() + " from " + removed.cluster() + " would");
         int peersAfter = fork.leader(new GroupRef.Meta())
                 .map(leader -> fork.view(leader, new GroupRef.Meta()))
@@ -131,7 +131,7 @@ final class PeerRemoveExplainer {
                     + serverNames(stream.group().peers()) + ")");
         }
         ExplainContext.Fork fork = context.fork();
-        SortedMap<String, Asset> before = assets(fork);
+        SortedMap<String, StreamWithConsumers> before = streamsWithConsumers(fork);
         before.keySet().retainAll(List.of(stream.name()));
         SortedSet<String> groupsWithQuorumBefore = recordQuorumBeforeRemoval(fork);
         long start = fork.cluster().now();
@@ -141,8 +141,8 @@ final class PeerRemoveExplainer {
         if (reportIfRejected(heading, response)) {
             return;
         }
-        settle(fork, groupsWithQuorumBefore, () -> areStreamsReassigned(fork, removed, before));
-        SortedMap<String, Asset> after = assets(fork);
+        awaitReassignmentAndCatchUp(fork, groupsWithQuorumBefore, () -> areStreamsReassigned(fork, removed, before));
+        SortedMap<String, StreamWithConsumers> after = streamsWithConsumers(fork);
         after.keySet().retainAll(List.of(stream.name()));
         lines.add(heading + " would");
         computeEffects(fork, before, after, removed).report(fork.cluster().now() - start);
@@ -196,7 +196,7 @@ final class PeerRemoveExplainer {
      * Runs the fork until the streams are reassigned, records which groups have lost or could lose their quorum at that
      * point, and then runs until the new replicas are current.
      */
-    private void settle(
+    private void awaitReassignmentAndCatchUp(
             ExplainContext.Fork fork, SortedSet<String> groupsWithQuorumBefore, BooleanSupplier isReassigned) {
         boolean reassigned = await(fork, isReassigned, REASSIGNMENT_TIMEOUT);
         recordQuorumRisks(fork, groupsWithQuorumBefore);
@@ -276,10 +276,10 @@ final class PeerRemoveExplainer {
 
     /** Returns whether every stream that had a replica on the removed server has a new assignment. */
     private static boolean areStreamsReassigned(
-            ExplainContext fork, SimServer removed, SortedMap<String, Asset> before) {
-        SortedMap<String, Asset> after = assets(fork);
-        for (Map.Entry<String, Asset> entry : before.entrySet()) {
-            Asset asset = after.get(entry.getKey());
+            ExplainContext fork, SimServer removed, SortedMap<String, StreamWithConsumers> before) {
+        SortedMap<String, StreamWithConsumers> after = streamsWithConsumers(fork);
+        for (Map.Entry<String, StreamWithConsumers> entry : before.entrySet()) {
+            StreamWithConsumers asset = after.get(entry.getKey());
             boolean wasMember = entry.getValue().stream().group().isMember(removed.index());
             if (wasMember && asset != null && asset.stream().equals(entry.getValue().stream())) {
                 return false;
@@ -288,14 +288,14 @@ final class PeerRemoveExplainer {
         return true;
     }
 
-    private static SortedMap<String, Asset> assets(ExplainContext context) {
-        SortedMap<String, Asset> assets = new TreeMap<>();
+    private static SortedMap<String, StreamWithConsumers> streamsWithConsumers(ExplainContext context) {
+        SortedMap<String, StreamWithConsumers> assets = new TreeMap<>();
         MetaState meta = context.assignments().orElse(null);
         if (meta != null) {
             for (StreamAssignment stream : context.streams()) {
                 SortedMap<String, ConsumerAssignment> consumers = new TreeMap<>();
                 meta.consumers(stream.account(), stream.name()).forEach(c -> consumers.put(c.name(), c));
-                assets.put(stream.name(), new Asset(stream, consumers));
+                assets.put(stream.name(), new StreamWithConsumers(stream, consumers));
             }
         }
         return assets;
@@ -387,10 +387,13 @@ final class PeerRemoveExplainer {
     }
 
     private RemovalEffects computeEffects(
-            ExplainContext fork, SortedMap<String, Asset> before, SortedMap<String, Asset> after, SimServer removed) {
+            ExplainContext fork,
+            SortedMap<String, StreamWithConsumers> before,
+            SortedMap<String, StreamWithConsumers> after,
+            SimServer removed) {
         RemovalEffects effects = new RemovalEffects(removed);
         before.forEach((name, oldAsset) -> {
-            Asset newAsset = after.get(name);
+            StreamWithConsumers newAsset = after.get(name);
             if (newAsset != null && oldAsset.stream().group().isMember(removed.index())) {
                 addStreamEffects(fork, effects, oldAsset, newAsset, removed);
                 addConsumerEffects(effects, oldAsset, newAsset);
@@ -400,7 +403,11 @@ final class PeerRemoveExplainer {
     }
 
     private void addStreamEffects(
-            ExplainContext fork, RemovalEffects effects, Asset oldAsset, Asset newAsset, SimServer removed) {
+            ExplainContext fork,
+            RemovalEffects effects,
+            StreamWithConsumers oldAsset,
+            StreamWithConsumers newAsset,
+            SimServer removed) {
         String name = oldAsset.stream().name();
         List<Integer> added = new ArrayList<>(newAsset.stream().group().peers());
         added.removeAll(oldAsset.stream().group().peers());
@@ -432,7 +439,8 @@ final class PeerRemoveExplainer {
         }
     }
 
-    private void addConsumerEffects(RemovalEffects effects, Asset oldAsset, Asset newAsset) {
+    private void addConsumerEffects(
+            RemovalEffects effects, StreamWithConsumers oldAsset, StreamWithConsumers newAsset) {
         oldAsset.consumers().forEach((name, consumer) -> {
             ConsumerAssignment newAssignment = newAsset.consumers().get(name);
             if (newAssignment == null) {

@@ -83,10 +83,10 @@ final class PlacementExplainer {
         String clusterPhrase = placement == null || placement.cluster().isEmpty()
                 ? "in cluster " + spec.cluster()
                 : "in requested cluster " + spec.cluster();
-        addHeading(
-                "Placement of " + stream.name() + ": " + stream.group().peers().size() + " of "
-                        + TextLayout.plural(views(spec.storage()).size(), "server") + ", " + clusterPhrase + ", tags "
-                        + TextLayout.joinOrNone(spec.tags()));
+        addHeading("Placement of " + stream.name() + ": "
+                + stream.group().peers().size() + " of "
+                + TextLayout.plural(serverViews(spec.storage()).size(), "server") + ", " + clusterPhrase + ", tags "
+                + TextLayout.joinOrNone(spec.tags()));
         addTable(spec, leader, false);
         if (stream.group().peers().size() < stream.config().numReplicas()) {
             lines.add("R" + stream.config().numReplicas() + " is configured, but the stream has only "
@@ -231,7 +231,7 @@ final class PlacementExplainer {
         return inspector;
     }
 
-    private List<ServerView> views(Storage storage) {
+    private List<ServerView> serverViews(Storage storage) {
         return metaLeaderInspector().placementViews(storage);
     }
 
@@ -253,7 +253,7 @@ final class PlacementExplainer {
     }
 
     private void addTable(PlacementSpec spec, int leader, boolean isHypothetical) {
-        List<ServerView> views = views(spec.storage());
+        List<ServerView> views = serverViews(spec.storage());
         SortedMap<Integer, String> rejections = rejectionReasons(spec, views);
         List<Integer> eligibleButUnused = rankCandidates(spec, views, rejections);
         eligibleButUnused.removeAll(spec.peers());

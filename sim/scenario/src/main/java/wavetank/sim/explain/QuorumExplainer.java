@@ -113,7 +113,7 @@ final class QuorumExplainer {
     }
 
     private static List<SimServer> largestConnectedSet(SimCluster cluster, List<SimServer> peers) {
-        List<SimServer> connected = List.of();
+        List<SimServer> largest = List.of();
         for (SimServer first : peers) {
             List<SimServer> candidates = new ArrayList<>();
             if (isResponsive(first)) {
@@ -126,9 +126,9 @@ final class QuorumExplainer {
                     candidates.add(other);
                 }
             }
-            connected = candidates.size() > connected.size() ? candidates : connected;
+            largest = candidates.size() > largest.size() ? candidates : largest;
         }
-        return connected;
+        return largest;
     }
 
     private static boolean isResponsive(SimServer server) {

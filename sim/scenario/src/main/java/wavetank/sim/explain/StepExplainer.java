@@ -39,7 +39,7 @@ final class StepExplainer {
                     "Step " + Numbers.formatGrouped(targetStep),
                     "at " + TextLayout.formatClock(context.toRunTime(targetEvent.time))));
         }
-        addChain(targetEvent);
+        addCausalChain(targetEvent);
         return new Explanation(lines, facts);
     }
 
@@ -54,7 +54,7 @@ final class StepExplainer {
         }
         report.forEach(line -> lines.addAll(TextLayout.wrap(line, 2)));
         lines.add("Events leading to the violation:");
-        addChain(replayWithCauseLog(0).lastEvent());
+        addCausalChain(replayWithCauseLog(0).lastEvent());
         return new Explanation(lines, facts);
     }
 
@@ -67,7 +67,7 @@ final class StepExplainer {
         return log[0];
     }
 
-    private void addChain(CauseLog.@Nullable Cause last) {
+    private void addCausalChain(CauseLog.@Nullable Cause last) {
         List<Object> chain = new ArrayList<>();
         if (last != null) {
             for (CauseLog.Cause cause : last.chain()) {

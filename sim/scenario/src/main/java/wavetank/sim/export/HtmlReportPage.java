@@ -95,7 +95,7 @@ final class HtmlReportPage {
             chart.addHeading("… and " + groups.omittedCount() + " more groups with fewer leader changes");
         }
         SortedMap<String, LongList> acknowledged =
-                new TreeMap<>(Maps.transformValues(recorder.pubAckTimes(), this::toRunTimesAfterSetup));
+                new TreeMap<>(Maps.transformValues(recorder.pubAckTimes(), this::toRunTimesExcludingSetup));
         acknowledged.values().removeIf(LongList::isEmpty);
         if (!acknowledged.isEmpty()) {
             chart.addHeading("Acknowledged messages");
@@ -104,7 +104,7 @@ final class HtmlReportPage {
         return chart.toSvg(recorder.faults());
     }
 
-    private LongList toRunTimesAfterSetup(LongList times) {
+    private LongList toRunTimesExcludingSetup(LongList times) {
         LongList shifted = new LongArrayList();
         times.forEach((long time) -> {
             if (run.toRunTime(time) >= 0) {

@@ -51,8 +51,8 @@ public final class OpenMetricsExporter extends NoOpOutput implements RunExporter
 
     private final Consumer<String> sink;
     private final TimeSeriesSampler<Series> sampler = new TimeSeriesSampler<>(Micros.SECOND, MAX_SAMPLES);
-    private final SortedMap<String, Integer> elections = new TreeMap<>();
-    private final SortedMap<String, Integer> acknowledged = new TreeMap<>();
+    private final SortedMap<String, Integer> electionCounts = new TreeMap<>();
+    private final SortedMap<String, Integer> pubAckCounts = new TreeMap<>();
     private int activeFaults;
     private @Nullable ScenarioRun run;
 
@@ -81,13 +81,13 @@ public final class OpenMetricsExporter extends NoOpOutput implements RunExporter
     @Override
     public void onLeadershipChange(long now, String group, int server, boolean leader, long term) {
         if (leader) {
-            elections.merge(group, 1, Integer::sum);
+            electionCounts.merge(group, 1, Integer::sum);
         }
     }
 
     @Override
     public void onPubAckSent(long now, int server, String account, Inbox to, ApiResponse.PubAck ack) {
-        acknowledged.merge(labels("account", account, "stream_name", ack.stream()), 1, Integer::sum);
+        pubAckCounts.merge(labels("account", account, "stream_name", ack.stream()), 1, Integer::sum);
     }
 
     @Override
@@ -110,7 +110,7 @@ public final class OpenMetricsExporter extends NoOpOutput implements RunExporter
             }
         }
         scenarioRun.inspector().allGroups().forEach(group -> sample(scenarioRun, group));
-        acknowledged.forEach((labels, count) -> put(MetricFamily.ACKNOWLEDGED, labels, count));
+        pubAckCounts.forEach((labels, count) -> put(MetricFamily.ACKNOWLEDGED, labels, count));
         put(MetricFamily.FAULTS, "", activeFaults);
     }
 
@@ -181,16 +181,17 @@ public final class OpenMetricsExporter extends NoOpOutput implements RunExporter
      */
     private void sample(ConsumerNode consumer, StreamStore store, String labels) {
         ConsumerState state = consumer.state();
-        put(MetricFamily.DELIVERED_CONSUMER_SEQ, labels, state.deliveredConsumer());
-        put(MetricFamily.DELIVERED_STREAM_SEQ, labels, state.deliveredStream());
-        put(MetricFamily.ACK_FLOOR_CONSUMER_SEQ, labels, state.floorConsumer());
-        put(MetricFamily.ACK_FLOOR_STREAM_SEQ, labels, state.floorStream());
+        put(MetricFamily.DELIVERED_CONSUMER_SEQ, labels, state.deliveredConsumerSeq());
+        put(MetricFamily.DELIVERED_STREAM_SEQ, labels, state.deliveredStreamSeq());
+        put(MetricFamily.ACK_FLOOR_CONSUMER_SEQ, labels, state.ackFloorConsumerSeq());
+        put(MetricFamily.ACK_FLOOR_STREAM_SEQ, labels, state.ackFloorStreamSeq());
         put(MetricFamily.NUM_ACK_PENDING, labels, state.pending().size());
         put(MetricFamily.NUM_REDELIVERED, labels, state.redelivered().size());
         put(
                 MetricFamily.NUM_PENDING,
                 labels,
-                store.countFrom(state.deliveredStream() + 1, consumer.config().filters()));
+                store.countFrom(
+                        state.deliveredStreamSeq() + 1, consumer.config().filters()));
     }
 
     private void sample(ScenarioRun scenarioRun, GroupRef group) {
@@ -209,7 +210,7 @@ public final class OpenMetricsExporter extends NoOpOutput implements RunExporter
                 put(MetricFamily.REPLICA_LAG, labels, leader.lag(server.index()));
             }
         }
-        int electionCount = elections.getOrDefault(scenarioRun.inspector().raftGroup(group), 0);
+        int electionCount = electionCounts.getOrDefault(scenarioRun.inspector().raftGroup(group), 0);
         put(MetricFamily.ELECTIONS, labels("group", group.text()), electionCount);
     }
 
@@ -233,10 +234,10 @@ public final class OpenMetricsExporter extends NoOpOutput implements RunExporter
     public void onRunFinished(RunResult result) {
         ScenarioRun finishedRun = run;
         assert finishedRun != null : "the exporter is not attached to a run";
-        long t0 = finishedRun.cluster().now() - finishedRun.time();
+        long timelineStart = finishedRun.cluster().now() - finishedRun.time();
         StringBuilder text = new StringBuilder();
         MetricFamily previousFamily = null;
-        for (var entry : sampler.all().entrySet()) {
+        for (var entry : sampler.allSeries().entrySet()) {
             MetricFamily family = entry.getKey().family();
             if (family != previousFamily) {
                 appendFamilyHeader(text, family);
@@ -248,7 +249,7 @@ public final class OpenMetricsExporter extends NoOpOutput implements RunExporter
                     + (labels.isEmpty() ? "" : "{" + labels + "}");
             TimeSeriesSampler.Samples samples = entry.getValue();
             for (int i = 0; i < samples.times.size() && samples.times.getLong(i) <= result.virtualMicros(); i++) {
-                Instant at = finishedRun.cluster().spec().wallClockAt(t0 + samples.times.getLong(i));
+                Instant at = finishedRun.cluster().spec().wallClockAt(timelineStart + samples.times.getLong(i));
                 text.append(series)
                         .append(' ')
                         .append(samples.values.getLong(i))

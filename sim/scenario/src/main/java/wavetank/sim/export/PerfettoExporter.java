@@ -34,7 +34,7 @@ public final class PerfettoExporter extends NoOpOutput implements RunExporter, C
         static final RoleState ABSENT = new RoleState(Role.CLOSED, 0);
     }
 
-    private record Vote(String group, int from, int to, long sentAt, long receivedAt, String label) {}
+    private record VoteMessage(String group, int from, int to, long sentAt, long receivedAt, String label) {}
 
     private record CounterKey(int server, String group, String name) implements Comparable<CounterKey> {
         private static final Comparator<CounterKey> ORDER = Comparator.comparing(CounterKey::server)
@@ -61,7 +61,7 @@ public final class PerfettoExporter extends NoOpOutput implements RunExporter, C
     private final HtmlReportExporter recorder;
     private final Consumer<String> sink;
     private final SortedMap<String, SortedMap<Integer, StateHistory<RoleState>>> roles = new TreeMap<>();
-    private final List<Vote> votes = new ArrayList<>();
+    private final List<VoteMessage> votes = new ArrayList<>();
     private final TimeSeriesSampler<CounterKey> counters = new TimeSeriesSampler<>(SAMPLE_PERIOD, MAX_SAMPLES);
     private @Nullable ScenarioRun run;
 
@@ -114,7 +114,7 @@ public final class PerfettoExporter extends NoOpOutput implements RunExporter, C
         boolean isRequest = m.kind == Message.VOTE_REQUEST;
         if ((isRequest || m.kind == Message.VOTE_RESPONSE) && votes.size() < MAX_VOTES) {
             String label = isRequest ? "vote request" : m.success ? "vote granted" : "vote rejected";
-            votes.add(new Vote(group, m.from, m.to, m.scheduledAt(), now, label));
+            votes.add(new VoteMessage(group, m.from, m.to, m.scheduledAt(), now, label));
         }
     }
 
@@ -227,7 +227,7 @@ public final class PerfettoExporter extends NoOpOutput implements RunExporter, C
                     .forEach(fault ->
                             json.instant(process, SERVER_STATE_TRACK, fault.from, fault.id + " " + fault.kind));
             groups.forEach(group -> writeGroup(server, group));
-            counters.all().forEach((key, samples) -> {
+            counters.allSeries().forEach((key, samples) -> {
                 if (key.server() == server.index() && groups.contains(key.group())) {
                     writeCounter(key, samples);
                 }
@@ -282,7 +282,7 @@ public final class PerfettoExporter extends NoOpOutput implements RunExporter, C
             }
         }
 
-        private void writeVoteFlow(int id, Vote vote) {
+        private void writeVoteFlow(int id, VoteMessage vote) {
             String group = finishedRun.groupOf(vote.group()).map(GroupRef::text).orElse("");
             long sentAt = finishedRun.toRunTime(vote.sentAt());
             long receivedAt = finishedRun.toRunTime(vote.receivedAt());

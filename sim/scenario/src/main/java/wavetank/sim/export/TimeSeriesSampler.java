@@ -75,7 +75,7 @@ final class TimeSeriesSampler<K extends Comparable<K>> {
         sampleCount++;
     }
 
-    SortedMap<K, Samples> all() {
+    SortedMap<K, Samples> allSeries() {
         return series;
     }
 }

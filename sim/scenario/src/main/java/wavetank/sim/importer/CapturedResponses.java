@@ -37,7 +37,7 @@ final class CapturedResponses {
     private record JszResponse(Origin origin, @Nullable ServerInfo sender, JetStreamInfo info) {}
 
     private final List<JszResponse> jszResponses = new ArrayList<>();
-    private final SortedMap<String, ServerVariables> variables = new TreeMap<>();
+    private final SortedMap<String, ServerVariables> varzByServerId = new TreeMap<>();
     private final List<RouteList> routes = new ArrayList<>();
     private final List<GatewayList> gateways = new ArrayList<>();
     private final List<SeparatelyCapturedStream> streams = new ArrayList<>();
@@ -52,7 +52,7 @@ final class CapturedResponses {
             unknownSettings.addAll(stream.unknownSettings());
         } else if (captured instanceof CapturedResponse.Monitor monitor) {
             if (monitor.data() instanceof ServerVariables varz) {
-                variables.put(varz.serverId(), varz);
+                varzByServerId.put(varz.serverId(), varz);
             } else if (monitor.data() instanceof RouteList list) {
                 routes.add(list);
             } else if (monitor.data() instanceof GatewayList list) {
@@ -77,7 +77,7 @@ final class CapturedResponses {
         if (response.sender() != null) {
             return response.sender();
         }
-        ServerVariables varz = variables.get(response.info().serverId());
+        ServerVariables varz = varzByServerId.get(response.info().serverId());
         if (varz != null) {
             return toServerInfo(response, varz.serverName(), varz.cluster().name(), varz.version(), varz.tags());
         }
@@ -106,7 +106,7 @@ final class CapturedResponses {
 
     /** Returns the server's client ping interval in ns, or 0 if its VARZ was not captured. */
     long pingInterval(String serverId) {
-        ServerVariables varz = variables.get(serverId);
+        ServerVariables varz = varzByServerId.get(serverId);
         return varz == null ? 0 : varz.limits().pingIntervalNanos();
     }
 

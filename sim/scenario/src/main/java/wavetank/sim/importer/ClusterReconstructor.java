@@ -103,14 +103,14 @@ final class ClusterReconstructor {
         List<Server> servers = new ArrayList<>();
         latestReports.values().forEach(report -> servers.add(server(report)));
         SortedSet<String> unreportedServers = new TreeSet<>();
-        metaPeers().forEach(peer -> unreportedServers.add(peer.name()));
+        metaFollowers().forEach(peer -> unreportedServers.add(peer.name()));
         streams.forEach(stream -> unreportedServers.addAll(stream.servers()));
         unreportedServers.removeAll(latestReports.keySet());
         for (String name : unreportedServers) {
             servers.add(new MissingServerEstimator(servers, streams, totalBytes(streams))
                     .estimate(name, clusterOf(name), isDown(name)));
         }
-        for (int i = 1; servers.size() < requiredServers(streams) && latestReports.isEmpty(); i++) {
+        for (int i = 1; servers.size() < requiredServerCount(streams) && latestReports.isEmpty(); i++) {
             servers.add(MissingServerEstimator.defaultServer("n" + i, placementCluster(streams), totalBytes(streams)));
         }
         servers.sort(Comparator.comparing(Server::cluster).thenComparing(Server::name, NaturalOrder.COMPARATOR));
@@ -136,7 +136,7 @@ final class ClusterReconstructor {
                 isDown(report.server().name()));
     }
 
-    private static int requiredServers(List<CapturedCluster.Stream> streams) {
+    private static int requiredServerCount(List<CapturedCluster.Stream> streams) {
         return streams.stream()
                 .mapToInt(stream -> stream.config().numReplicas())
                 .reduce(MIN_SERVERS, Math::max);
@@ -195,8 +195,8 @@ final class ClusterReconstructor {
     // ---- the meta group
 
     /** Returns the followers of the meta group. Only the meta leader reports them. */
-    private List<PeerInfo> metaPeers() {
-        return metaGroups()
+    private List<PeerInfo> metaFollowers() {
+        return metaGroupReports()
                 .map(MetaClusterInfo::replicas)
                 .filter(Objects::nonNull)
                 .reduce((earlier, later) -> later)
@@ -204,18 +204,18 @@ final class ClusterReconstructor {
     }
 
     private Optional<String> metaLeader() {
-        return metaGroups()
+        return metaGroupReports()
                 .map(MetaClusterInfo::leader)
                 .filter(leader -> !leader.isEmpty())
                 .reduce((earlier, later) -> later);
     }
 
-    private Stream<MetaClusterInfo> metaGroups() {
+    private Stream<MetaClusterInfo> metaGroupReports() {
         return reports.stream().map(report -> report.info().meta()).filter(Objects::nonNull);
     }
 
     private boolean isDown(String server) {
-        return metaPeers().stream()
+        return metaFollowers().stream()
                 .filter(peer -> peer.name().equals(server))
                 .anyMatch(peer -> peer.offline() || (!peer.current() && peer.activeNanos() > DOWN_AFTER_NANOS));
     }

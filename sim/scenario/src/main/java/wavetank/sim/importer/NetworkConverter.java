@@ -15,15 +15,15 @@ import wavetank.sim.scenario.topology.NetworkSpec.PairRule;
  */
 final class NetworkConverter {
     /** Ratio of the 99th percentile to the median, as in {@link NetworkSpec#DEFAULT}. */
-    private static final int ROUTE_SPREAD = 4;
+    private static final int ROUTE_P99_TO_MEDIAN_RATIO = 4;
 
-    private static final double GATEWAY_SPREAD = 1.75;
+    private static final double GATEWAY_P99_TO_MEDIAN_RATIO = 1.75;
 
     /**
      * A link that differs from the median latency by no more than this is not an outlier; the difference is treated as
      * measurement noise.
      */
-    private static final long MIN_OUTLIER_MICROS = Micros.MILLISECOND;
+    private static final long OUTLIER_THRESHOLD_MICROS = Micros.MILLISECOND;
 
     private final CapturedCluster captured;
     private final ImportNotes notes;
@@ -39,12 +39,12 @@ final class NetworkConverter {
             return NetworkSpec.DEFAULT;
         }
         notes.add("network", "latencies are half of the measured round-trip times; their variance is assumed");
-        LinkRule route = rule(false, ROUTE_SPREAD, NetworkSpec.DEFAULT_ROUTE);
-        LinkRule gateway = rule(true, GATEWAY_SPREAD, NetworkSpec.DEFAULT_GATEWAY);
+        LinkRule route = rule(false, ROUTE_P99_TO_MEDIAN_RATIO, NetworkSpec.DEFAULT_ROUTE);
+        LinkRule gateway = rule(true, GATEWAY_P99_TO_MEDIAN_RATIO, NetworkSpec.DEFAULT_GATEWAY);
         return new NetworkSpec(NetworkSpec.Transport.TCP, route, gateway, NetworkSpec.DEFAULT_CLIENT, pairs);
     }
 
-    private LinkRule rule(boolean betweenClusters, double spread, LinkRule defaultRule) {
+    private LinkRule rule(boolean betweenClusters, double p99ToMedianRatio, LinkRule defaultRule) {
         List<LinkLatency> latencies = captured.latencies().stream()
                 .filter(link -> link.betweenClusters() == betweenClusters)
                 .toList();
@@ -56,11 +56,11 @@ final class NetworkConverter {
         for (LinkLatency link : latencies) {
             long longer = Math.max(link.micros(), median);
             long shorter = Math.min(link.micros(), median);
-            if (longer > 2 * shorter && longer - shorter > MIN_OUTLIER_MICROS) {
-                addPairRules(link, latency(link.micros(), spread));
+            if (longer > 2 * shorter && longer - shorter > OUTLIER_THRESHOLD_MICROS) {
+                addPairRules(link, latency(link.micros(), p99ToMedianRatio));
             }
         }
-        return latency(median, spread);
+        return latency(median, p99ToMedianRatio);
     }
 
     private void addPairRules(LinkLatency link, LinkRule rule) {
@@ -79,7 +79,7 @@ final class NetworkConverter {
                 .toList();
     }
 
-    private static LinkRule latency(long median, double spread) {
-        return LinkRule.ofLatency(new LatencySpec.Lognormal(median, Math.round(median * spread)));
+    private static LinkRule latency(long median, double p99ToMedianRatio) {
+        return LinkRule.ofLatency(new LatencySpec.Lognormal(median, Math.round(median * p99ToMedianRatio)));
     }
 }

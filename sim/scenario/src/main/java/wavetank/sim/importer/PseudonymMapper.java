@@ -64,9 +64,12 @@ final class PseudonymMapper implements NameMapper {
     /** Returns the mapping as lines of the form {@code KIND NAME = REAL NAME}. */
     List<String> toLines() {
         List<String> lines = new ArrayList<>();
-        pseudonyms.forEach((realName, name) -> {
-            int space = realName.indexOf(' ');
-            lines.add(realName.substring(0, space + 1) + name + SEPARATOR + escape(realName.substring(space + 1)));
+        pseudonyms.forEach((kindAndRealName, pseudonym) -> {
+            int space = kindAndRealName.indexOf(' ');
+            lines.add(kindAndRealName.substring(0, space + 1)
+                    + pseudonym
+                    + SEPARATOR
+                    + escape(kindAndRealName.substring(space + 1)));
         });
         return lines;
     }
@@ -122,9 +125,9 @@ final class PseudonymMapper implements NameMapper {
     public String subject(String pattern) {
         List<String> tokens = new ArrayList<>();
         for (String token : pattern.split("\\.", -1)) {
-            boolean isPlain =
+            boolean needsPseudonym =
                     !token.isEmpty() && "*>".indexOf(token) < 0 && !token.startsWith("$") && !token.startsWith("{{");
-            tokens.add(isPlain ? pseudonym("token", token) : token);
+            tokens.add(needsPseudonym ? pseudonym("token", token) : token);
         }
         return String.join(".", tokens);
     }

@@ -70,7 +70,7 @@ final class SanitizingNameMapper implements NameMapper {
 
     private String uniqueName(String kind, String section, String realName, String preferred) {
         return names.computeIfAbsent(key(kind, realName), key -> {
-            String sanitized = kind.equals("stream") ? preferred : sanitizeWord(preferred);
+            String sanitized = kind.equals("stream") ? preferred : sanitizeIdentifier(preferred);
             String candidate = sanitized;
             for (int i = 2;
                     !usedNames.add(key(kind, kind.equals("account") ? candidate.toLowerCase(Locale.ROOT) : candidate));
@@ -94,7 +94,7 @@ final class SanitizingNameMapper implements NameMapper {
         return kind + " " + name;
     }
 
-    private static String sanitizeWord(String name) {
+    private static String sanitizeIdentifier(String name) {
         String word = name.replaceAll("[^\\p{L}\\p{N}_.-]", "_").replaceFirst("^[.-]", "_");
         return word.isEmpty() ? "_" : word;
     }

@@ -50,8 +50,8 @@ final class StreamConverter {
 
     private StreamSpec stream(CapturedCluster.Stream stream) {
         StreamConfig config = config(stream);
-        boolean isPlaced = stream.servers().size() == config.numReplicas();
-        if (!isPlaced && !stream.servers().isEmpty()) {
+        boolean hasExplicitPlacement = stream.servers().size() == config.numReplicas();
+        if (!hasExplicitPlacement && !stream.servers().isEmpty()) {
             notes.add(
                     SECTION,
                     "streams placed automatically because their peer count differed from their replica count",
@@ -64,9 +64,9 @@ final class StreamConverter {
                 stream.account(),
                 config,
                 messages,
-                isPlaced ? stream.servers() : List.of(),
-                stream.leader().filter(leader -> isPlaced && config.numReplicas() > 1),
-                consumers(stream, messages, isPlaced));
+                hasExplicitPlacement ? stream.servers() : List.of(),
+                stream.leader().filter(leader -> hasExplicitPlacement && config.numReplicas() > 1),
+                consumers(stream, messages, hasExplicitPlacement));
     }
 
     private StreamConfig config(CapturedCluster.Stream stream) {
@@ -155,7 +155,7 @@ final class StreamConverter {
     // ---- consumers
 
     private List<ConsumerSpec> consumers(
-            CapturedCluster.Stream stream, Optional<StreamSpec.Preload> messages, boolean isPlaced) {
+            CapturedCluster.Stream stream, Optional<StreamSpec.Preload> messages, boolean hasExplicitPlacement) {
         List<ConsumerSpec> consumers = new ArrayList<>();
         for (CapturedCluster.Consumer consumer : stream.consumers()) {
             String name = stream.config().name() + " > " + consumer.config().name();
@@ -170,14 +170,14 @@ final class StreamConverter {
                 noteOmitted(name, String.join(", ", converter.omittedSettings()));
             }
             Optional<String> leader = consumer.leader()
-                    .filter(server -> isPlaced && stream.servers().contains(server))
+                    .filter(server -> hasExplicitPlacement && stream.servers().contains(server))
                     .filter(server -> stream.servers().size() > 1);
             consumers.add(new ConsumerSpec(
                     SourceLocation.UNKNOWN,
                     converter.config().name(),
                     converter.config(),
                     leader,
-                    messages.flatMap(preload -> unprocessed(stream, consumer, preload.count()))));
+                    messages.flatMap(preload -> scaledBacklog(stream, consumer, preload.count()))));
         }
         return consumers;
     }
@@ -186,7 +186,7 @@ final class StreamConverter {
      * Scales the consumer's real backlog to a stream of {@code count} messages. Empty means that all matching messages
      * are unprocessed.
      */
-    private static Optional<Long> unprocessed(
+    private static Optional<Long> scaledBacklog(
             CapturedCluster.Stream stream, CapturedCluster.Consumer consumer, long count) {
         boolean matchesFilter =
                 Subjects.matchesAny(consumer.config().filters(), PreloadPlanner.publishSubject(stream.config()));

@@ -40,7 +40,7 @@ final class StreamReconstructor {
     }
 
     /** One replica's report. {@code server} is empty if the file does not identify it. */
-    private record Replica(String server, Instant time, StreamDetail detail) {
+    private record ReplicaReport(String server, Instant time, StreamDetail detail) {
         boolean isLeader() {
             ClusterInfo group = detail.cluster();
             return group != null
@@ -48,8 +48,9 @@ final class StreamReconstructor {
         }
     }
 
-    private static final Comparator<Replica> BY_AUTHORITY =
-            Comparator.comparing(Replica::isLeader).thenComparing(Replica::time).thenComparing(Replica::server);
+    private static final Comparator<ReplicaReport> BY_PREFERENCE = Comparator.comparing(ReplicaReport::isLeader)
+            .thenComparing(ReplicaReport::time)
+            .thenComparing(ReplicaReport::server);
 
     /** Minimum time between two responses of a server for deriving a publish rate. */
     private static final Duration MIN_RATE_INTERVAL = Duration.ofSeconds(1);
@@ -66,8 +67,8 @@ final class StreamReconstructor {
      */
     private static final int LIFETIME_TO_MAX_IDLE_RATIO = 10;
 
-    private final SortedMap<Key, List<Replica>> latestReplicas = new TreeMap<>();
-    private final SortedMap<Key, List<Replica>> allReplicas = new TreeMap<>();
+    private final SortedMap<Key, List<ReplicaReport>> latestReplicas = new TreeMap<>();
+    private final SortedMap<Key, List<ReplicaReport>> allReplicas = new TreeMap<>();
 
     StreamReconstructor(
             List<ServerReport> reports,
@@ -81,7 +82,7 @@ final class StreamReconstructor {
             if (!reported.contains(key)) {
                 latestReplicas
                         .computeIfAbsent(key, unused -> new ArrayList<>())
-                        .add(new Replica(stream.origin().server(), Instant.EPOCH, stream.detail()));
+                        .add(new ReplicaReport(stream.origin().server(), Instant.EPOCH, stream.detail()));
             }
         }
     }
@@ -98,12 +99,13 @@ final class StreamReconstructor {
                         .orElse(AccountSpec.APP);
     }
 
-    private static void collect(ServerReport report, SortedMap<Key, List<Replica>> replicas) {
+    private static void collect(ServerReport report, SortedMap<Key, List<ReplicaReport>> replicas) {
         for (AccountDetail account : report.info().accountDetails()) {
             List<StreamDetail> streams = account.streams();
             for (StreamDetail stream : streams == null ? List.<StreamDetail>of() : streams) {
                 replicas.computeIfAbsent(new Key(account.name(), stream.name()), key -> new ArrayList<>())
-                        .add(new Replica(report.server().name(), report.info().now(), stream));
+                        .add(new ReplicaReport(
+                                report.server().name(), report.info().now(), stream));
             }
         }
     }
@@ -117,36 +119,36 @@ final class StreamReconstructor {
         return streams;
     }
 
-    private static Instant created(List<Replica> replicas) {
+    private static Instant created(List<ReplicaReport> replicas) {
         return replicas.stream()
                 .map(replica -> replica.detail().created())
                 .min(Comparator.naturalOrder())
                 .orElse(ApiTime.ZERO);
     }
 
-    private CapturedCluster.Stream stream(Key key, List<Replica> replicas) {
-        Replica best = Collections.max(replicas, BY_AUTHORITY);
-        StreamConfig config = best.detail().config();
+    private CapturedCluster.Stream stream(Key key, List<ReplicaReport> replicas) {
+        ReplicaReport preferredReport = Collections.max(replicas, BY_PREFERENCE);
+        StreamConfig config = preferredReport.detail().config();
         if (config == null) {
             throw new CaptureException("stream " + key.name() + " was captured without its configuration: capture with"
                     + " 'nats server request jetstream --all'");
         }
-        ClusterInfo group = best.detail().cluster();
+        ClusterInfo group = preferredReport.detail().cluster();
         return new CapturedCluster.Stream(
                 key.account(),
                 config,
-                best.detail().state().messages(),
-                best.detail().state().bytes(),
-                servers(best),
+                preferredReport.detail().state().messages(),
+                preferredReport.detail().state().bytes(),
+                servers(preferredReport),
                 group == null || group.leader().isEmpty() ? Optional.empty() : Optional.of(group.leader()),
                 consumers(replicas),
-                publishRate(key, best));
+                publishRate(key, preferredReport));
     }
 
-    private static List<String> servers(Replica best) {
+    private static List<String> servers(ReplicaReport preferredReport) {
         SortedSet<String> servers = new TreeSet<>(NaturalOrder.COMPARATOR);
-        servers.add(best.server());
-        ClusterInfo group = best.detail().cluster();
+        servers.add(preferredReport.server());
+        ClusterInfo group = preferredReport.detail().cluster();
         if (group != null) {
             servers.add(group.leader());
             group.replicas().forEach(peer -> servers.add(peer.name()));
@@ -157,9 +159,9 @@ final class StreamReconstructor {
 
     // ---- consumers
 
-    private static List<CapturedCluster.Consumer> consumers(List<Replica> replicas) {
+    private static List<CapturedCluster.Consumer> consumers(List<ReplicaReport> replicas) {
         SortedMap<String, CapturedCluster.Consumer> consumersByName = new TreeMap<>(NaturalOrder.COMPARATOR);
-        for (Replica replica : replicas) {
+        for (ReplicaReport replica : replicas) {
             List<ConsumerInfo> consumers = replica.detail().consumers();
             for (ConsumerInfo consumer : consumers == null ? List.<ConsumerInfo>of() : consumers) {
                 boolean fromLeader = isConsumerLeader(replica.server(), consumer);
@@ -195,23 +197,23 @@ final class StreamReconstructor {
 
     // ---- publish rate
 
-    private Optional<PublishRate> publishRate(Key key, Replica best) {
-        List<Replica> history = allReplicas.getOrDefault(key, List.of()).stream()
-                .filter(replica -> replica.server().equals(best.server()))
-                .sorted(Comparator.comparing(Replica::time))
+    private Optional<PublishRate> publishRate(Key key, ReplicaReport preferredReport) {
+        List<ReplicaReport> history = allReplicas.getOrDefault(key, List.of()).stream()
+                .filter(replica -> replica.server().equals(preferredReport.server()))
+                .sorted(Comparator.comparing(ReplicaReport::time))
                 .toList();
         if (!history.isEmpty()) {
-            Replica first = history.get(0);
-            Duration interval = Duration.between(first.time(), best.time());
+            ReplicaReport first = history.get(0);
+            Duration interval = Duration.between(first.time(), preferredReport.time());
             if (interval.compareTo(MIN_RATE_INTERVAL) >= 0) {
-                long published = lastSequence(best) - lastSequence(first);
+                long published = lastSequence(preferredReport) - lastSequence(first);
                 return rateOf(published, interval, true);
             }
         }
-        return lifetimeRate(best);
+        return lifetimeRate(preferredReport);
     }
 
-    private static Optional<PublishRate> lifetimeRate(Replica replica) {
+    private static Optional<PublishRate> lifetimeRate(ReplicaReport replica) {
         Instant lastMessage = replica.detail().state().lastTs();
         Duration lifetime = Duration.between(replica.detail().created(), lastMessage);
         Duration idleTime = Duration.between(lastMessage, replica.time());
@@ -223,7 +225,7 @@ final class StreamReconstructor {
                 : Optional.empty();
     }
 
-    private static long lastSequence(Replica replica) {
+    private static long lastSequence(ReplicaReport replica) {
         return replica.detail().state().lastSeq();
     }
 

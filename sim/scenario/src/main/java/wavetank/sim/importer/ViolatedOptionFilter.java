@@ -25,7 +25,7 @@ final class ViolatedOptionFilter {
 
     /** Returns the cluster without the violated options. */
     CapturedCluster apply() {
-        boolean keepUniqueTag = captured.streams().stream().noneMatch(this::hasReplicasInSameZone);
+        boolean keepUniqueTag = captured.streams().stream().noneMatch(this::violatesUniqueTag);
         boolean keepMaxHaAssets = captured.servers().stream().noneMatch(ViolatedOptionFilter::exceedsMaxHaAssets);
         if (!keepUniqueTag) {
             notes.add(SECTION, "omitted unique_tag because some streams have two replicas in one zone");
@@ -35,8 +35,8 @@ final class ViolatedOptionFilter {
         }
         List<Server> changed = new ArrayList<>();
         captured.servers()
-                .forEach(server ->
-                        changed.add(server.withConfig(relax(server.config(), keepUniqueTag, keepMaxHaAssets))));
+                .forEach(server -> changed.add(
+                        server.withConfig(withoutViolatedOptions(server.config(), keepUniqueTag, keepMaxHaAssets))));
         return new CapturedCluster(
                 captured.time(),
                 changed,
@@ -46,7 +46,8 @@ final class ViolatedOptionFilter {
                 captured.latencies());
     }
 
-    private static ServerConfig relax(ServerConfig config, boolean keepUniqueTag, boolean keepMaxHaAssets) {
+    private static ServerConfig withoutViolatedOptions(
+            ServerConfig config, boolean keepUniqueTag, boolean keepMaxHaAssets) {
         return new ServerConfig(
                 config.sync(),
                 config.pingIntervalMicros(),
@@ -62,7 +63,7 @@ final class ViolatedOptionFilter {
      * Returns whether the stream violates {@code unique_tag}: two replicas are in the same zone, or a replica's server
      * has no zone. A server's zone is its first tag with the {@code unique_tag} prefix.
      */
-    private boolean hasReplicasInSameZone(CapturedCluster.Stream stream) {
+    private boolean violatesUniqueTag(CapturedCluster.Stream stream) {
         List<String> zones = new ArrayList<>();
         captured.servers().stream()
                 .filter(server -> stream.servers().contains(server.name()))

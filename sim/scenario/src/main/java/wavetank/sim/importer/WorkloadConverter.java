@@ -87,7 +87,7 @@ final class WorkloadConverter {
 
     private static WorkloadSpec publish(ActiveStream active, double perSecond) {
         return new WorkloadSpec.Publish(
-                common(active),
+                commonSettings(active),
                 PreloadPlanner.publishSubject(active.spec().config()),
                 rate(perSecond),
                 PreloadPlanner.meanPayloadBytes(active.captured(), active.spec().config()),
@@ -109,12 +109,16 @@ final class WorkloadConverter {
                     .anyMatch(spec -> spec.name().equals(consumer.config().name()));
             if (isImported && consumer.active() && consumer.config().isPull()) {
                 workloads.add(new WorkloadSpec.Consume(
-                        common(active), active.spec().name(), consumer.config().name(), PULL_BATCH_SIZE, 1));
+                        commonSettings(active),
+                        active.spec().name(),
+                        consumer.config().name(),
+                        PULL_BATCH_SIZE,
+                        1));
             }
         }
     }
 
-    private static WorkloadSpec.Common common(ActiveStream active) {
+    private static WorkloadSpec.Common commonSettings(ActiveStream active) {
         return new WorkloadSpec.Common("", active.spec().account(), 0, OptionalLong.empty());
     }
 }

@@ -47,11 +47,11 @@ final class ClusterSetup {
 
     private static final long REQUEST_TIMEOUT = 5 * SECOND;
     /** Time for which the cluster runs idle before the timeline starts. */
-    private static final long QUIET_BEFORE_T0 = 12 * SECOND;
+    private static final long IDLE_TIME_BEFORE_TIMELINE = 12 * SECOND;
 
-    private static final int MAX_LEADER_ATTEMPTS = 5;
+    private static final int MAX_LEADER_MOVE_ATTEMPTS = 5;
     /** Maximum number of unacknowledged publishes while a stream is filled with its initial messages. */
-    private static final int PRELOAD_WINDOW = 256;
+    private static final int MAX_PRELOAD_IN_FLIGHT = 256;
 
     private final RunContext context;
     private final Scenario scenario;
@@ -80,8 +80,8 @@ final class ClusterSetup {
         location = SourceLocation.UNKNOWN;
         connections.values().forEach(SimConnection::close);
         await("a leader and current replicas for every stream and consumer", this::areAllGroupsCurrent);
-        long quietUntil = context.cluster().now() + QUIET_BEFORE_T0;
-        context.cluster().loop().runUntil(quietUntil);
+        long idleUntil = context.cluster().now() + IDLE_TIME_BEFORE_TIMELINE;
+        context.cluster().loop().runUntil(idleUntil);
         await("a leader and current replicas for every stream and consumer", this::areAllGroupsCurrent);
     }
 
@@ -129,7 +129,7 @@ final class ClusterSetup {
     private void moveMetaLeader(String server) {
         GroupRef meta = new GroupRef.Meta();
         Placement placement = new Placement("", List.of(), server);
-        for (int i = 0; i < MAX_LEADER_ATTEMPTS && !isLeader(meta, server); i++) {
+        for (int i = 0; i < MAX_LEADER_MOVE_ATTEMPTS && !isLeader(meta, server); i++) {
             await("a meta group with all servers current", () -> context.inspector()
                     .isCurrent(meta));
             request("$SYS", "$JS.API.META.LEADER.STEPDOWN", new ApiRequest.StepDown(placement), firstServer());
@@ -157,7 +157,7 @@ final class ClusterSetup {
                 stream.account(),
                 "$JS.API.STREAM.CREATE." + stream.name(),
                 new ApiRequest.StreamCreate(stream.config(), false),
-                entryServerFor(stream));
+                requestServerFor(stream));
         clearPlacementOverride();
         GroupRef group = new GroupRef.Stream(stream.name());
         if (!context.awaitChange(() -> context.inspector().leader(group).isPresent(), STEP_TIMEOUT)) {
@@ -206,7 +206,7 @@ final class ClusterSetup {
     }
 
     /** Returns a server to send requests through, in the cluster where the stream should be placed. */
-    private SimServer entryServerFor(StreamSpec stream) {
+    private SimServer requestServerFor(StreamSpec stream) {
         if (!stream.placedOn().isEmpty()) {
             return context.cluster().servers().get(serverIndex(stream.placedOn().get(0)));
         }
@@ -221,7 +221,7 @@ final class ClusterSetup {
 
     private void moveLeader(GroupRef group, String apiSubject, StreamSpec stream, String leader) {
         Placement placement = new Placement("", List.of(), leader);
-        for (int i = 0; i < MAX_LEADER_ATTEMPTS && !isLeader(group, leader); i++) {
+        for (int i = 0; i < MAX_LEADER_MOVE_ATTEMPTS && !isLeader(group, leader); i++) {
             context.await(() -> context.inspector().isCurrent(group), 5 * SECOND);
             request(stream.account(), "$JS.API." + apiSubject, new ApiRequest.StepDown(placement), firstServer());
             context.awaitChange(() -> isLeader(group, leader), SECOND);
@@ -241,11 +241,12 @@ final class ClusterSetup {
                 "$JS.API.CONSUMER.CREATE." + stream.name() + (consumer.name().isEmpty() ? "" : "." + consumer.name()),
                 new ApiRequest.ConsumerCreate(
                         stream.name(), consumer.config(), durable.isEmpty() ? "" : "create", false),
-                entryServerFor(stream));
+                requestServerFor(stream));
         clearPlacementOverride();
         if (consumer.unprocessed().isPresent()
                 && ResponseReader.read(createResponse) instanceof ApiResponse.Consumer response) {
-            skipProcessed(stream, response.info(), consumer.unprocessed().get());
+            skipProcessedMessages(
+                    stream, response.info(), consumer.unprocessed().get());
         }
         GroupRef group = new GroupRef.Consumer(stream.name(), consumer.name());
         consumer.leader()
@@ -257,7 +258,7 @@ final class ClusterSetup {
      * Advances a new consumer past all but the last {@code unprocessed} of its pending messages. Assumes that the
      * pending messages have consecutive stream sequences.
      */
-    private void skipProcessed(StreamSpec stream, ConsumerInfo consumer, long unprocessed) {
+    private void skipProcessedMessages(StreamSpec stream, ConsumerInfo consumer, long unprocessed) {
         long processed = consumer.numPending() - unprocessed;
         if (processed < 0) {
             throw setupError("unprocessed: " + unprocessed + ", but only " + consumer.numPending() + " messages of "
@@ -268,7 +269,7 @@ final class ClusterSetup {
                     stream.account(),
                     "$JS.API.CONSUMER.RESET." + stream.name() + "." + consumer.name(),
                     new ApiRequest.Reset(consumer.delivered().streamSeq() + processed + 1),
-                    entryServerFor(stream));
+                    requestServerFor(stream));
         }
     }
 
@@ -283,7 +284,7 @@ final class ClusterSetup {
         SimClient client = context.cluster().connect(server, stream.account(), "setup");
         BulkPublisher publisher = new BulkPublisher(
                 client, subject, preload.count(), number -> Payload.sized("setup-" + number, preload.sizeBytes()));
-        publisher.start(PRELOAD_WINDOW);
+        publisher.start(MAX_PRELOAD_IN_FLIGHT);
         context.awaitChange(publisher::isDone, STEP_TIMEOUT);
         client.close();
         publisher.lastResponse().map(ResponseReader::readError).ifPresent(error -> {

@@ -69,9 +69,9 @@ import wavetank.sim.trace.TraceWriter;
  */
 public final class ScenarioRun {
     /** Number of recent faults listed in a violation report. */
-    private static final int REPORTED_FAULTS = 3;
+    private static final int MAX_REPORTED_FAULTS = 3;
 
-    private static final long DEFAULT_TAIL_MICROS = 30 * SECOND;
+    private static final long DEFAULT_TIME_AFTER_TIMELINE_MICROS = 30 * SECOND;
 
     /** Totals for the run's result. {@code time} is in µs since the start of the timeline. */
     private record RunTotals(long time, long eventCount, long acked, long digest) {}
@@ -93,7 +93,7 @@ public final class ScenarioRun {
     private final ClusterObserver baseObserver;
     private Runnable afterEachEvent;
     private final List<ClusterObserver> extraObservers = new ArrayList<>();
-    private final List<TimelineEntry> manualEntries = new ArrayList<>();
+    private final List<TimelineEntry> interactiveEntries = new ArrayList<>();
     private final CliStyle style;
     private final boolean checksEnabled;
     private Optional<ViolationReport> violationReport = Optional.empty();
@@ -275,12 +275,12 @@ public final class ScenarioRun {
     /** Starts the cluster and creates its streams and consumers. The timeline starts when this method returns. */
     public void setUp() {
         new ClusterSetup(context).run();
-        markT0();
+        markTimelineStart();
     }
 
-    private void markT0() {
+    private void markTimelineStart() {
         LinkConfigurer.apply(scenario.network(), cluster());
-        context.markT0();
+        context.markTimelineStart();
         conditions.recordInitialLeaders();
     }
 
@@ -316,7 +316,7 @@ public final class ScenarioRun {
                 servers,
                 violation.expected(),
                 violation.actual(),
-                faults.describeRecent(REPORTED_FAULTS),
+                faults.describeRecent(MAX_REPORTED_FAULTS),
                 "./wavetank run " + file + " --seed " + seed + " --until " + DurationFormat.format(context.time()),
                 "./wavetank shrink " + file + " --seed " + seed);
     }
@@ -336,7 +336,7 @@ public final class ScenarioRun {
         }
         for (DeclaredExpectation expectation : scenario.expect()) {
             if (shouldSettle) {
-                expectations.checkSettled(expectation);
+                expectations.checkAfterConvergence(expectation);
             } else {
                 expectations.check(expectation);
             }
@@ -388,7 +388,7 @@ public final class ScenarioRun {
         requireSupported(scenario);
         new ClusterSetup(context).run();
         cluster().loop().runUntil(earliest);
-        markT0();
+        markTimelineStart();
         startWorkloadsAndFaults();
     }
 
@@ -404,22 +404,22 @@ public final class ScenarioRun {
                 source,
                 lineNumber,
                 line,
-                scenarioWithManualEntries(),
+                scenarioWithInteractiveEntries(),
                 context.inspector().knownAssets());
         TimelineExecutor.requireSupported(source, List.of(parsed.entry()));
         return parsed;
     }
 
     /** Returns the scenario with the interactive entries appended to its timeline. */
-    private Scenario scenarioWithManualEntries() {
+    private Scenario scenarioWithInteractiveEntries() {
         List<TimelineEntry> entries = new ArrayList<>(scenario.timeline());
-        entries.addAll(manualEntries);
+        entries.addAll(interactiveEntries);
         return scenario.toBuilder().timeline(entries).build();
     }
 
     /** Executes an entry now, as if it were the next entry of the timeline. */
     public void execute(TimelineEntry entry) {
-        manualEntries.add(entry);
+        interactiveEntries.add(entry);
         runCatchingViolation(() -> timeline.execute(List.of(entry), Micros.NEVER));
     }
 
@@ -441,7 +441,7 @@ public final class ScenarioRun {
         context.advanceTo(context.time());
         cluster().setObserver(allObservers());
         long elapsed = context.time() - startTime;
-        manualEntries.add(waitEntry(elapsed));
+        interactiveEntries.add(waitEntry(elapsed));
         timeline.countExternalAction();
         return elapsed;
     }
@@ -467,7 +467,7 @@ public final class ScenarioRun {
     }
 
     /** Returns the exit status of the most recent command. */
-    public int lastExit() {
+    public int lastExitStatus() {
         return commands.lastResult().exit();
     }
 
@@ -500,8 +500,8 @@ public final class ScenarioRun {
                     }
 
                     @Override
-                    public void replay(Function<SimCluster, ClusterObserver> observer) {
-                        ScenarioRun.this.replay(observer);
+                    public void replay(Function<SimCluster, ClusterObserver> observerFactory) {
+                        ScenarioRun.this.replay(observerFactory);
                     }
 
                     @Override
@@ -512,17 +512,18 @@ public final class ScenarioRun {
     }
 
     /** Replays the run so far with the same checks, so that a violation occurs at the same event. */
-    private void replay(Function<SimCluster, ClusterObserver> observer) {
+    private void replay(Function<SimCluster, ClusterObserver> observerFactory) {
         ScenarioRun replayRun = new ScenarioRun(scenario, seed, style, new NoOpOutput(), checksEnabled);
         replayRun.isCopy = true;
         replayRun
                 .cluster()
-                .setObserver(new CompositeObserver(observer.apply(replayRun.cluster()), replayRun.allObservers()));
+                .setObserver(
+                        new CompositeObserver(observerFactory.apply(replayRun.cluster()), replayRun.allObservers()));
         replayRun.setUp();
         replayRun.startWorkloadsAndFaults();
         replayRun.runCatchingViolation(() -> replayRun.timeline.replayUpTo(
-                scenarioWithManualEntries().timeline(),
-                violationReport.isPresent() ? Micros.NEVER - 1 : timeline.performedCount(),
+                scenarioWithInteractiveEntries().timeline(),
+                violationReport.isPresent() ? Micros.NEVER - 1 : timeline.completedActionCount(),
                 context.time()));
     }
 
@@ -547,7 +548,8 @@ public final class ScenarioRun {
         copy.isCopy = true;
         copy.setUp();
         copy.startWorkloadsAndFaults();
-        copy.timeline.replayUpTo(scenarioWithManualEntries().timeline(), timeline.performedCount(), context.time());
+        copy.timeline.replayUpTo(
+                scenarioWithInteractiveEntries().timeline(), timeline.completedActionCount(), context.time());
         if (copy.cluster().digest() != cluster().digest()) {
             throw new AssertionError("the replay diverged from the original run before " + context.formatTime());
         }
@@ -556,7 +558,7 @@ public final class ScenarioRun {
 
     /** Replaces the most recent interactive entry, to record details that became known only while it executed. */
     public void replaceLastEntry(TimelineEntry entry) {
-        manualEntries.set(manualEntries.size() - 1, entry);
+        interactiveEntries.set(interactiveEntries.size() - 1, entry);
     }
 
     /** Returns the time since the start of the timeline, in µs. */
@@ -608,7 +610,7 @@ public final class ScenarioRun {
         }
         boolean hasNoActivity =
                 scenario.timeline().isEmpty() && scenario.workloads().isEmpty();
-        return context.time() + (hasNoActivity ? 0 : DEFAULT_TAIL_MICROS);
+        return context.time() + (hasNoActivity ? 0 : DEFAULT_TIME_AFTER_TIMELINE_MICROS);
     }
 
     private void runShowCommands() {
@@ -665,7 +667,7 @@ public final class ScenarioRun {
                 faults.applied().size(),
                 totals.acked(),
                 expectations.lostCount(),
-                convergenceCheck.unexpectedCount(),
+                convergenceCheck.unexpectedMessageCount(),
                 totals.digest(),
                 anomalies,
                 expectations.outcomes());

@@ -63,7 +63,7 @@ final class TimelineExecutor {
     private long endTime = Micros.NEVER;
 
     /** Number of completed actions. */
-    private long performedCount;
+    private long completedActionCount;
 
     /**
      * During a replay, the number of actions after which to stop; otherwise {@link Micros#NEVER}. A replay also
@@ -136,13 +136,13 @@ final class TimelineExecutor {
     }
 
     /** Returns the number of completed actions, excluding one that is in progress. */
-    long performedCount() {
-        return performedCount;
+    long completedActionCount() {
+        return completedActionCount;
     }
 
     /** Counts an action that was performed outside the timeline. */
     void countExternalAction() {
-        performedCount++;
+        completedActionCount++;
     }
 
     /**
@@ -153,8 +153,8 @@ final class TimelineExecutor {
         replayActionLimit = actionCount;
         try {
             execute(entries, time);
-        } catch (StoppedException e) {
-            assert performedCount == actionCount : performedCount + " of " + actionCount;
+        } catch (ReplayFinishedException e) {
+            assert completedActionCount == actionCount : completedActionCount + " of " + actionCount;
         }
         context.advanceTo(time);
         replayActionLimit = Micros.NEVER;
@@ -162,8 +162,8 @@ final class TimelineExecutor {
     }
 
     /** Thrown to stop a replay after its last action. */
-    private static final class StoppedException extends RuntimeException {
-        StoppedException() {
+    private static final class ReplayFinishedException extends RuntimeException {
+        ReplayFinishedException() {
             super(null, null, false, false);
         }
     }
@@ -238,11 +238,11 @@ final class TimelineExecutor {
     // ---- executing actions
 
     private void perform(TimelineEntry entry) {
-        if (performedCount == replayActionLimit) {
-            throw new StoppedException();
+        if (completedActionCount == replayActionLimit) {
+            throw new ReplayFinishedException();
         }
         performAction(entry);
-        performedCount++;
+        completedActionCount++;
     }
 
     private void performAction(TimelineEntry entry) {
@@ -313,8 +313,8 @@ final class TimelineExecutor {
     }
 
     private void injectFault(TimelineEntry entry, Action action) throws FaultInjector.NotApplicableException {
-        faults.execute(action, entry.forMicros());
-        entry.as().ifPresent(selectors::bindName);
+        faults.execute(action, entry.faultDurationMicros());
+        entry.label().ifPresent(selectors::bindName);
     }
 
     private void runCommand(TimelineEntry entry, NatsCommandLine command, boolean mustSucceed)
@@ -329,7 +329,7 @@ final class TimelineExecutor {
             via = Optional.of(resolveSingle(entry.via().get()));
         }
         List<String> answers = new ArrayList<>();
-        for (TextTemplate promptAnswer : entry.answers()) {
+        for (TextTemplate promptAnswer : entry.promptReplies()) {
             answers.add(expand(promptAnswer));
         }
         output.onEntry(context.time(), line);

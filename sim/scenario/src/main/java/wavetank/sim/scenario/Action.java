@@ -25,11 +25,11 @@ public sealed interface Action {
     String kind();
 
     /** Returns the action's target in scenario syntax, or an empty string if it has none. */
-    String subject();
+    String targetText();
 
     /** Returns the kind followed by the target, such as {@code kill leader of ORDERS}. */
     default String text() {
-        return subject().isEmpty() ? kind() : kind() + " " + subject();
+        return targetText().isEmpty() ? kind() : kind() + " " + targetText();
     }
 
     /**
@@ -40,7 +40,7 @@ public sealed interface Action {
         ServerSelector target();
 
         @Override
-        default String subject() {
+        default String targetText() {
             return target().text();
         }
     }
@@ -76,7 +76,7 @@ public sealed interface Action {
         }
 
         @Override
-        public String subject() {
+        public String targetText() {
             return layout.text();
         }
     }
@@ -97,13 +97,13 @@ public sealed interface Action {
         }
 
         @Override
-        public String subject() {
+        public String targetText() {
             return from + " " + to;
         }
     }
 
     /** Degrades links. {@code bandwidth} is in bytes per second, and {@code loss} is a probability from 0 to 1. */
-    record Slow(LinkSelector links, Optional<LatencySpec> latency, OptionalLong bandwidth, OptionalDouble loss)
+    record SlowLinks(LinkSelector links, Optional<LatencySpec> latency, OptionalLong bandwidth, OptionalDouble loss)
             implements Fault {
         @Override
         public String kind() {
@@ -111,7 +111,7 @@ public sealed interface Action {
         }
 
         @Override
-        public String subject() {
+        public String targetText() {
             return links.text();
         }
     }
@@ -162,7 +162,7 @@ public sealed interface Action {
         }
 
         @Override
-        public String subject() {
+        public String targetText() {
             return String.join(" ", messages.stream().map(MessageKind::keyword).toList());
         }
     }
@@ -174,7 +174,7 @@ public sealed interface Action {
         }
 
         @Override
-        public String subject() {
+        public String targetText() {
             return target.text();
         }
     }
@@ -184,26 +184,28 @@ public sealed interface Action {
     /** The n-th occurrence of a crash point, which lies between two disk operations of one simulation step. */
     record CrashTrigger(CrashPoint point, int occurrence) {
         /** Formats the trigger as a suffix for the action's target text, such as {@code after wal append}. */
-        private static String text(Optional<CrashTrigger> during) {
-            return during.map(c -> " " + c.point.keyword() + (c.occurrence > 1 ? ", occurrence " + c.occurrence : ""))
+        private static String text(Optional<CrashTrigger> crashTrigger) {
+            return crashTrigger
+                    .map(c -> " " + c.point.keyword() + (c.occurrence > 1 ? ", occurrence " + c.occurrence : ""))
                     .orElse("");
         }
     }
 
-    record Kill(ServerSelector target, Optional<CrashTrigger> during) implements Fault, ServerAction {
+    record Kill(ServerSelector target, Optional<CrashTrigger> crashTrigger) implements Fault, ServerAction {
         @Override
         public String kind() {
             return "kill";
         }
 
         @Override
-        public String subject() {
-            return target.text() + CrashTrigger.text(during);
+        public String targetText() {
+            return target.text() + CrashTrigger.text(crashTrigger);
         }
     }
 
     /** Powers off each server at a random time within {@code withinMicros}, or all at once if that is 0. */
-    record PowerOff(ServerSelector target, long withinMicros, UnsyncedWrites unsynced, Optional<CrashTrigger> during)
+    record PowerOff(
+            ServerSelector target, long withinMicros, UnsyncedWrites unsynced, Optional<CrashTrigger> crashTrigger)
             implements Fault, ServerAction {
         @Override
         public String kind() {
@@ -211,8 +213,8 @@ public sealed interface Action {
         }
 
         @Override
-        public String subject() {
-            return target.text() + CrashTrigger.text(during);
+        public String targetText() {
+            return target.text() + CrashTrigger.text(crashTrigger);
         }
     }
 
@@ -272,7 +274,7 @@ public sealed interface Action {
         }
 
         @Override
-        public String subject() {
+        public String targetText() {
             return target.text() + (metaOnly ? " only meta" : "");
         }
 
@@ -291,7 +293,7 @@ public sealed interface Action {
     }
 
     /** Makes the servers observers, which never campaign in the meta group. */
-    record Observe(ServerSelector target) implements Fault, ServerAction {
+    record EnterObserverMode(ServerSelector target) implements Fault, ServerAction {
         @Override
         public String kind() {
             return "observe";
@@ -305,7 +307,7 @@ public sealed interface Action {
         }
 
         @Override
-        public String subject() {
+        public String targetText() {
             return target.text() + " to " + to.keyword();
         }
 
@@ -327,13 +329,13 @@ public sealed interface Action {
         }
 
         @Override
-        public String subject() {
+        public String targetText() {
             return name;
         }
     }
 
     /** A clock offset that oscillates by the amplitude once per period. */
-    record Strobe(long amplitudeMicros, long periodMicros) {}
+    record ClockOscillation(long amplitudeMicros, long periodMicros) {}
 
     /** Distorts the servers' wall clocks. Timers are not affected. */
     record Clock(
@@ -341,7 +343,7 @@ public sealed interface Action {
             OptionalLong skewMicros,
             OptionalDouble driftPpm,
             OptionalLong jumpMicros,
-            Optional<Strobe> strobe)
+            Optional<ClockOscillation> strobe)
             implements Fault, ServerAction {
         @Override
         public String kind() {
@@ -369,7 +371,7 @@ public sealed interface Action {
         }
 
         @Override
-        default String subject() {
+        default String targetText() {
             return file().keyword() + " of " + target().text();
         }
     }
@@ -408,7 +410,7 @@ public sealed interface Action {
     }
 
     /** Makes the given number of writes go to the wrong file offset (misdirected writes). */
-    record Misdirect(ServerSelector target, FileKind file, int writes) implements DiskFault {
+    record MisdirectWrites(ServerSelector target, FileKind file, int writes) implements DiskFault {
         @Override
         public String kind() {
             return "misdirect";
@@ -463,7 +465,7 @@ public sealed interface Action {
         }
 
         @Override
-        public String subject() {
+        public String targetText() {
             return budget.keyword();
         }
     }
@@ -478,7 +480,7 @@ public sealed interface Action {
         }
 
         @Override
-        public String subject() {
+        public String targetText() {
             return group.text();
         }
 
@@ -496,7 +498,7 @@ public sealed interface Action {
         }
 
         @Override
-        public String subject() {
+        public String targetText() {
             return command.text();
         }
 
@@ -514,7 +516,7 @@ public sealed interface Action {
         }
 
         @Override
-        public String subject() {
+        public String targetText() {
             return command.text();
         }
 
@@ -537,7 +539,7 @@ public sealed interface Action {
         }
 
         @Override
-        public String subject() {
+        public String targetText() {
             return requestSubject.text();
         }
     }
@@ -554,7 +556,7 @@ public sealed interface Action {
         }
 
         @Override
-        public String subject() {
+        public String targetText() {
             return line.text();
         }
     }
@@ -567,7 +569,7 @@ public sealed interface Action {
         }
 
         @Override
-        public String subject() {
+        public String targetText() {
             return name.orElse("all");
         }
     }
@@ -580,7 +582,7 @@ public sealed interface Action {
         }
 
         @Override
-        public String subject() {
+        public String targetText() {
             return name.orElse("all");
         }
     }
@@ -593,7 +595,7 @@ public sealed interface Action {
         }
 
         @Override
-        public String subject() {
+        public String targetText() {
             return label;
         }
     }
@@ -605,7 +607,7 @@ public sealed interface Action {
         }
 
         @Override
-        public String subject() {
+        public String targetText() {
             return DurationFormat.format(micros);
         }
     }

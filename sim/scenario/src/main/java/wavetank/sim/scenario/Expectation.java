@@ -69,12 +69,12 @@ public sealed interface Expectation {
      * The condition holds at the end of the run, after the settle phase, in which the cluster recovers from faults. In
      * a timeline entry, it holds right after the action.
      */
-    record Holds(Condition condition) implements Expectation {}
+    record ConditionHolds(Condition condition) implements Expectation {}
 
     record Count(CountMetric metric, NumericComparison comparison) implements Expectation {}
 
     /** Every lost message was acknowledged within this window before the fault. */
-    record LostOnlyBefore(long withinMicros, String fault) implements Expectation {}
+    record LossLimitedToWindowBeforeFault(long withinMicros, String fault) implements Expectation {}
 
     /**
      * Constrains the number of leader changes from the start of the timeline until the settle phase (the recovery
@@ -89,10 +89,12 @@ public sealed interface Expectation {
     record ReplicasEqual(String stream) implements Expectation {}
 
     /** Constrains a duration statistic. The comparison is in µs. */
-    record Time(Statistic statistic, TimeMetric metric, NumericComparison comparison) implements Expectation {}
+    record DurationStatistic(Statistic statistic, TimeMetric metric, NumericComparison comparison)
+            implements Expectation {}
 
     /** Constrains the number of publish acknowledgements that the servers sent while the fault was active. */
-    record AckedBy(ServerSelector servers, String fault, NumericComparison comparison) implements Expectation {}
+    record AckCountDuringFault(ServerSelector servers, String fault, NumericComparison comparison)
+            implements Expectation {}
 
     record OutputContains(TextTemplate text) implements Expectation {}
 
@@ -103,5 +105,5 @@ public sealed interface Expectation {
     record CommandFails(Optional<TextTemplate> text) implements Expectation {}
 
     /** A minimum pass rate: the nested expectation is met for at least this percentage of the seeds. */
-    record InSeeds(Expectation expectation, double percent) implements Expectation {}
+    record MinimumPassRate(Expectation expectation, double percent) implements Expectation {}
 }

@@ -9,24 +9,24 @@ import wavetank.sim.scenario.text.Keyword;
  * Settings for the nemesis, which injects random faults.
  *
  * @param location location of the fault list in the scenario file
- * @param everyMicros mean interval between faults
- * @param quietMicros initial period without faults
- * @param stableMicros how long one subset of the fault types stays in use if {@code swarm} is set
+ * @param meanIntervalMicros mean interval between faults
+ * @param initialDelayMicros initial period without faults
+ * @param swarmPeriodMicros how long one subset of the fault types stays in use if {@code swarm} is set
  * @param swarm whether each seed uses its own subset of fault types and its own rates (swarm testing)
  * @param maxConcurrent maximum number of servers with an active fault
- * @param recoverMicros time after which a fault is reverted
+ * @param faultDurationMicros time after which a fault is reverted
  */
 public record NemesisSpec(
         SourceLocation location,
         List<FaultType> faults,
-        long everyMicros,
+        long meanIntervalMicros,
         List<TargetScope> targets,
-        long quietMicros,
-        long stableMicros,
+        long initialDelayMicros,
+        long swarmPeriodMicros,
         boolean swarm,
         int maxConcurrent,
-        long recoverMicros,
-        Until until) {
+        long faultDurationMicros,
+        EndTime until) {
     /** The fault types that the nemesis can inject. */
     public enum FaultType implements Keyword {
         KILL("kill"),
@@ -93,19 +93,19 @@ public record NemesisSpec(
      * The time at which fault injection ends: {@code micros} µs after the start of the timeline or, with
      * {@code beforeEnd}, that long before the end of the run.
      */
-    public record Until(boolean beforeEnd, long micros) {
+    public record EndTime(boolean beforeEnd, long micros) {
         /** Returns this time in µs since the start of the timeline, for a run that ends at {@code end}. */
         public long resolve(long end) {
             return beforeEnd ? end - micros : Math.min(end, micros);
         }
     }
 
-    public static final long DEFAULT_EVERY_MICROS = 5 * SECOND;
-    public static final long DEFAULT_QUIET_MICROS = 10 * SECOND;
-    public static final long DEFAULT_STABLE_MICROS = 30 * SECOND;
+    public static final long DEFAULT_MEAN_INTERVAL_MICROS = 5 * SECOND;
+    public static final long DEFAULT_INITIAL_DELAY_MICROS = 10 * SECOND;
+    public static final long DEFAULT_SWARM_PERIOD_MICROS = 30 * SECOND;
     public static final int DEFAULT_MAX_CONCURRENT = 2;
-    public static final long DEFAULT_RECOVER_MICROS = 10 * SECOND;
-    public static final Until DEFAULT_UNTIL = new Until(true, 60 * SECOND);
+    public static final long DEFAULT_FAULT_DURATION_MICROS = 10 * SECOND;
+    public static final EndTime DEFAULT_UNTIL = new EndTime(true, 60 * SECOND);
 
     public NemesisSpec {
         faults = List.copyOf(faults);

@@ -121,7 +121,7 @@ public sealed interface ServerSelector {
     }
 
     /** The servers selected by the most recent action. */
-    record ThatServer() implements ServerSelector {
+    record PreviousSelection() implements ServerSelector {
         @Override
         public String text() {
             return "that server";

@@ -8,24 +8,24 @@ import java.util.OptionalLong;
  * One entry of a scenario's timeline.
  *
  * @param action empty only if the entry just waits for a delay or a condition
- * @param forMicros time after which the fault is reverted
+ * @param faultDurationMicros time after which the fault is reverted
  * @param via the server that the command connects to
- * @param answers replies to the command's prompts, in order
+ * @param promptReplies replies to the command's prompts, in order
  * @param expect expectations evaluated right after the action
- * @param as label by which later entries can refer to the selected servers
+ * @param label label by which later entries can refer to the selected servers
  */
 public record TimelineEntry(
         SourceLocation location,
         Trigger trigger,
         Optional<Action> action,
-        OptionalLong forMicros,
+        OptionalLong faultDurationMicros,
         Optional<ServerSelector> via,
-        List<TextTemplate> answers,
+        List<TextTemplate> promptReplies,
         List<DeclaredExpectation> expect,
-        Optional<String> as,
+        Optional<String> label,
         Optional<String> note) {
     public TimelineEntry {
-        answers = List.copyOf(answers);
+        promptReplies = List.copyOf(promptReplies);
         expect = List.copyOf(expect);
     }
 
@@ -58,11 +58,11 @@ public record TimelineEntry(
                         location,
                         new Trigger.At(timeMicros + after.micros()),
                         action,
-                        forMicros,
+                        faultDurationMicros,
                         via,
-                        answers,
+                        promptReplies,
                         expect,
-                        as,
+                        label,
                         note)
                 : this;
     }

@@ -26,12 +26,19 @@ public sealed interface WorkloadSpec {
     /**
      * Publishes messages and waits for their acknowledgements.
      *
-     * @param to the subject to publish to
+     * @param subject the subject to publish to
      * @param rate total rate across all publishers
      * @param sizeBytes payload size
-     * @param retry maximum number of retries per message
+     * @param maxRetries maximum number of retries per message
      */
-    record Publish(Common common, String to, Rate rate, int sizeBytes, int publishers, long ackTimeoutMicros, int retry)
+    record Publish(
+            Common common,
+            String subject,
+            Rate rate,
+            int sizeBytes,
+            int publishers,
+            long ackTimeoutMicros,
+            int maxRetries)
             implements WorkloadSpec {}
 
     /** Fetches messages from a pull consumer and acknowledges the fraction {@code ackFraction} (0 to 1) of them. */
@@ -41,7 +48,7 @@ public sealed interface WorkloadSpec {
     /** Reads stored messages, with direct gets if the stream allows them and through the stream leader otherwise. */
     record Get(Common common, String stream, Rate rate) implements WorkloadSpec {}
 
-    record Purge(Common common, String stream, long everyMicros, long keep) implements WorkloadSpec {}
+    record Purge(Common common, String stream, long intervalMicros, long keep) implements WorkloadSpec {}
 
     record DeleteMessages(Common common, String stream, Rate rate) implements WorkloadSpec {}
 }

@@ -34,7 +34,7 @@ public final class ScenarioShrinker {
      * Keys that determine the cluster's durability guarantees. Shrinking them could turn a real failure into an
      * expected loss.
      */
-    private static final Set<String> GUARANTEE_KEYS = Set.of("server", "config", "replicas");
+    private static final Set<String> DURABILITY_KEYS = Set.of("server", "config", "replicas");
 
     private final String file;
     private final long seed;
@@ -74,7 +74,7 @@ public final class ScenarioShrinker {
         YamlNode withoutNemesis =
                 failure.injectedFaults().isEmpty() ? root : firstFailingOr(root, List.of(withExplicitFaults(root)));
         YamlNode shortened = firstFailingOr(withoutNemesis, shorterRuns(withoutNemesis));
-        YamlNode smallest = new TreeShrinker(this::firstFailing, GUARANTEE_KEYS).shrink(shortened);
+        YamlNode smallest = new TreeShrinker(this::firstFailing, DURABILITY_KEYS).shrink(shortened);
         return YamlWriter.write(smallest, List.of(), ImmutableMap.of("seed", YamlWriter.parse(Long.toString(seed))));
     }
 

@@ -150,11 +150,11 @@ class ExplainerTest {
 
     /** Returns the part of the quorum explanation that describes what clients observe. */
     private String clientImpact(String group) {
-        String text = inOneLine(explain("quorum", group));
+        String text = joinLines(explain("quorum", group));
         return text.substring(text.indexOf("effect on clients: "));
     }
 
-    private static String inOneLine(Explanation explanation) {
+    private static String joinLines(Explanation explanation) {
         return String.join(" ", explanation.lines()).replaceAll(" +", " ");
     }
 
@@ -183,7 +183,7 @@ class ExplainerTest {
                 .contains("n1 <-> n2 open\n")
                 .contains("disk      no fault");
         execute("heal F2", "slow n1 -> n3 --loss 0.05 --bandwidth 1MB/s", "drop heartbeat --to n3 --probability 0.5");
-        assertThat(inOneLine(explain("lag", "ORDERS", "n3")))
+        assertThat(joinLines(explain("lag", "ORDERS", "n3")))
                 .contains(
                         "n1 -> n3 open, slow {loss: 0.05, bandwidth: 1MB/s} (F3), drop heartbeat {probability: 0.5} (F4), reverse direction open");
         execute("slow disk n2 --latency 2ms --for 1s", "fill disk n2 --for 1s", "flip bits n2 --file 'raft log'");

@@ -78,7 +78,7 @@ class PlacementPredictionTest {
             return random.nextInt(3) == 0;
         }
 
-        int upTo(int max) {
+        int randomFromOneTo(int max) {
             return 1 + random.nextInt(max);
         }
     }
@@ -94,7 +94,7 @@ class PlacementPredictionTest {
         run.startInteractive();
         if (topology.oneInThree()) {
             execute(run, "kill " + topology.randomServer());
-            execute(run, "advance " + topology.upTo(9) + "s");
+            execute(run, "advance " + topology.randomFromOneTo(9) + "s");
         }
         return run;
     }
@@ -125,13 +125,13 @@ class PlacementPredictionTest {
 
     /** Checks the predicted peers and leader or, if placement fails, the predicted error message. */
     private static void checkPlacementPrediction(RandomTopology topology, ScenarioRun run) {
-        int replicas = topology.upTo(5);
+        int replicas = topology.randomFromOneTo(5);
         String tag = topology.oneInThree() ? "ssd" : "";
         boolean hasMaxBytes = topology.oneInThree();
-        List<String> question = new ArrayList<>(List.of("placement", "--replicas", Integer.toString(replicas)));
-        question.addAll(tag.isEmpty() ? List.of() : List.of("--tag", tag));
-        question.addAll(hasMaxBytes ? List.of("--max-bytes", "2MiB") : List.of());
-        Map<String, Object> predicted = run.explain(question).facts();
+        List<String> explainArguments = new ArrayList<>(List.of("placement", "--replicas", Integer.toString(replicas)));
+        explainArguments.addAll(tag.isEmpty() ? List.of() : List.of("--tag", tag));
+        explainArguments.addAll(hasMaxBytes ? List.of("--max-bytes", "2MiB") : List.of());
+        Map<String, Object> predicted = run.explain(explainArguments).facts();
 
         String body =
                 "{\"name\":\"NEW\",\"subjects\":[\"NEW\"],\"storage\":\"file\",\"retention\":\"limits\",\"num_replicas\":"
@@ -139,7 +139,7 @@ class PlacementPredictionTest {
                         + (tag.isEmpty() ? "" : ",\"placement\":{\"cluster\":\"\",\"tags\":[\"ssd\"]}") + "}";
         execute(run, "api $JS.API.STREAM.CREATE.NEW " + body);
 
-        StreamAssignment created = meta(run).stream("APP", NEW_STREAM);
+        StreamAssignment created = metaState(run).stream("APP", NEW_STREAM);
         List<String> peers =
                 created == null ? List.of() : names(run, created.group().peers());
         assertThat(serversWithVerdict(predicted, v -> v.equals("leader") || v.equals("peer")))
@@ -184,7 +184,7 @@ class PlacementPredictionTest {
         }
         String removed = topology.randomServer();
         SortedMap<String, StreamAssignment> before = streams(run);
-        int metaBefore = metaPeers(run);
+        int metaPeerCountBefore = metaPeerCount(run);
         Explanation explanation = run.explain(List.of("peer-remove", removed));
         assertThat(explanation.lines()).allMatch(line -> line.length() <= 100);
         Map<String, Object> predicted = explanation.facts();
@@ -196,12 +196,12 @@ class PlacementPredictionTest {
             assertThat(run.lastOutput()).as(topology.yaml).contains(String.valueOf(predicted.get("error")));
             return;
         }
-        assertThat(predicted.get("meta_peers_before")).isEqualTo(metaBefore);
-        assertThat(predicted.get("meta_peers_after")).as(topology.yaml).isEqualTo(metaPeers(run));
+        assertThat(predicted.get("meta_peers_before")).isEqualTo(metaPeerCountBefore);
+        assertThat(predicted.get("meta_peers_after")).as(topology.yaml).isEqualTo(metaPeerCount(run));
         int peer = topology.servers.indexOf(removed);
         List<String> moved = new ArrayList<>();
         List<String> shrunk = new ArrayList<>();
-        List<String> stuck = new ArrayList<>();
+        List<String> notReassigned = new ArrayList<>();
         SortedMap<String, StreamAssignment> after = streams(run);
         before.forEach((name, oldAssignment) -> {
             if (!oldAssignment.group().isMember(peer)) {
@@ -216,7 +216,7 @@ class PlacementPredictionTest {
             } else if (newPeers.size() < oldAssignment.group().peers().size()) {
                 shrunk.add(name);
             } else {
-                stuck.add(name);
+                notReassigned.add(name);
             }
         });
         List<String> predictedMoves = new ArrayList<>();
@@ -228,7 +228,7 @@ class PlacementPredictionTest {
         assertThat(predicted.get("short")).as(topology.yaml).isEqualTo(shrunk);
         List<Object> predictedToStay = new ArrayList<>((Collection<?>) predicted.getOrDefault("stuck", List.of()));
         predictedToStay.addAll((Collection<?>) predicted.getOrDefault("left", List.of()));
-        assertThat(predictedToStay).as(topology.yaml).containsExactlyInAnyOrderElementsOf(stuck);
+        assertThat(predictedToStay).as(topology.yaml).containsExactlyInAnyOrderElementsOf(notReassigned);
         for (Object lost : (Collection<?>) predicted.getOrDefault("lost_data", List.of())) {
             assertThat(run.inspector().messageCount(String.valueOf(lost)))
                     .as(topology.yaml)
@@ -236,18 +236,18 @@ class PlacementPredictionTest {
         }
     }
 
-    private static MetaState meta(ScenarioRun run) {
+    private static MetaState metaState(ScenarioRun run) {
         return run.inspector().assignments().orElseThrow();
     }
 
-    private static int metaPeers(ScenarioRun run) {
+    private static int metaPeerCount(ScenarioRun run) {
         RaftView view = run.inspector().leaderView(new GroupRef.Meta());
         return view == null ? 0 : Long.bitCount(view.peers());
     }
 
     private static SortedMap<String, StreamAssignment> streams(ScenarioRun run) {
         SortedMap<String, StreamAssignment> streams = new TreeMap<>();
-        meta(run).streams("APP").forEach(stream -> streams.put(stream.name(), stream));
+        metaState(run).streams("APP").forEach(stream -> streams.put(stream.name(), stream));
         return streams;
     }
 
@@ -280,7 +280,7 @@ class PlacementPredictionTest {
                 run.explain(List.of("peer-remove", "n3")).facts();
         execute(run, "api {subject: $JS.API.SERVER.REMOVE, body: {peer: n3}, as: admin}");
         execute(run, "advance 40s");
-        Collection<ConsumerAssignment> remaining = meta(run).consumers("APP", "S");
+        Collection<ConsumerAssignment> remaining = metaState(run).consumers("APP", "S");
         assertThat(remaining.stream().map(ConsumerAssignment::name)).containsExactly("D");
         assertThat(predicted.get("moved_consumers")).isEqualTo(1);
         assertThat((List<?>) predicted.get("dropped_consumers")).hasSize(1);

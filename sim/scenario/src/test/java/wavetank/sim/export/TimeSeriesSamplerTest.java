@@ -19,7 +19,7 @@ final class TimeSeriesSamplerTest {
 
     @Test
     void takesTheFirstValueOfEachPeriod() {
-        TimeSeriesSampler.Samples samples = sampled(1_000, 40, "a").all().get("a");
+        TimeSeriesSampler.Samples samples = sampled(1_000, 40, "a").allSeries().get("a");
         assertThat(samples.times.toLongArray()).containsExactly(3L, 11L, 23L, 31L);
         assertThat(samples.values.toLongArray()).containsExactly(6L, 22L, 46L, 62L);
     }
@@ -27,10 +27,10 @@ final class TimeSeriesSamplerTest {
     @Test
     void boundsSampleCountOfLongRun() {
         TimeSeriesSampler<String> sampler = sampled(100, 100_000, "a", "b");
-        TimeSeriesSampler.Samples a = sampler.all().get("a");
+        TimeSeriesSampler.Samples a = sampler.allSeries().get("a");
         assertThat(a.times.size()).isBetween(25, 51);
         assertThat(a.times.getLong(0)).isEqualTo(3);
         assertThat(a.times.getLong(a.times.size() - 1)).isGreaterThan(95_000);
-        assertThat(sampler.all().get("b").times.equals(a.times)).isTrue();
+        assertThat(sampler.allSeries().get("b").times.equals(a.times)).isTrue();
     }
 }

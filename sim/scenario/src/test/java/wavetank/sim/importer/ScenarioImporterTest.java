@@ -72,14 +72,14 @@ final class ScenarioImporterTest {
     @Test
     void takesConsumerBacklogFromTheLeader() {
         String capture = new String(CaptureFixtures.bytes("later.ndjson"), StandardCharsets.UTF_8);
-        assertThat(unprocessed(capture)).containsExactly("AUDIT all", "SHIPPING 600");
+        assertThat(consumerBacklogs(capture)).containsExactly("AUDIT all", "SHIPPING 600");
         String withoutLeader = capture.lines()
                 .filter(line -> !line.contains("\"num_pending\":600"))
                 .collect(Collectors.joining("\n"));
-        assertThat(unprocessed(withoutLeader)).contains("SHIPPING all");
+        assertThat(consumerBacklogs(withoutLeader)).contains("SHIPPING all");
     }
 
-    private static List<String> unprocessed(String capture) {
+    private static List<String> consumerBacklogs(String capture) {
         CaptureFile file = CaptureFixtures.file("x.ndjson", capture.getBytes(StandardCharsets.UTF_8));
         return stream(read(CaptureFixtures.importFiles(file)), "ORDERS").consumers().stream()
                 .map(consumer -> consumer.name() + " "
@@ -127,7 +127,7 @@ final class ScenarioImporterTest {
                 .isEmpty();
         Scenario scenario = read(CaptureFixtures.importFiles("later.ndjson", "earlier.ndjson"));
         assertThat(scenario.workloads().get(0)).isInstanceOfSatisfying(WorkloadSpec.Publish.class, publish -> {
-            assertThat(publish.to()).isEqualTo("orders.new");
+            assertThat(publish.subject()).isEqualTo("orders.new");
             assertThat(publish.rate().events()).as("200 messages in 11 s").isBetween(15L, 20L);
         });
         assertThat(scenario.workloads())

@@ -152,7 +152,7 @@ final class FailingStepsTest {
      * violations of stream linearizability (H1) and sequence order (D6), and nothing else may fail.
      */
     @Test
-    void losingMemoryStreamWithItsServerIsNotAViolation() {
+    void losingMemoryStreamCausesOnlyAllowedViolations() {
         CompletedRun outcome = CompletedRun.run(
                 """
                 scenario: a single-replica memory stream

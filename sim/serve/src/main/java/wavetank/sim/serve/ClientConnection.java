@@ -49,7 +49,7 @@ final class ClientConnection implements ProtocolClient.Receiver {
     private static final int MAX_PINGS_OUT = 2;
 
     /** Receives the connection's events, other than protocol output. */
-    interface Owner {
+    interface Listener {
         /**
          * Handles a control request, which a system account user publishes to {@code $WAVETANK.CTL.<verb>}.
          *
@@ -72,7 +72,7 @@ final class ClientConnection implements ProtocolClient.Receiver {
     private final SimCluster cluster;
     private final SimServer server;
     private final InfoMessages infoMessages;
-    private final Owner owner;
+    private final Listener listener;
     private final long number;
     private final long clientId;
     private final OutboundBuffer out = new OutboundBuffer(this::notifyOutputPending);
@@ -88,11 +88,16 @@ final class ClientConnection implements ProtocolClient.Receiver {
     private boolean lameDuckAnnounced;
 
     ClientConnection(
-            SimCluster cluster, SimServer server, InfoMessages infoMessages, Owner owner, long number, long clientId) {
+            SimCluster cluster,
+            SimServer server,
+            InfoMessages infoMessages,
+            Listener listener,
+            long number,
+            long clientId) {
         this.cluster = cluster;
         this.server = server;
         this.infoMessages = infoMessages;
-        this.owner = owner;
+        this.listener = listener;
         this.number = number;
         this.clientId = clientId;
     }
@@ -107,7 +112,7 @@ final class ClientConnection implements ProtocolClient.Receiver {
     }
 
     private void notifyOutputPending() {
-        owner.onOutputPending(this);
+        listener.onOutputPending(this);
     }
 
     /** Returns the outbound buffer. */
@@ -167,7 +172,7 @@ final class ClientConnection implements ProtocolClient.Receiver {
         if (!closed) {
             closed = true;
             closeClient("");
-            owner.onClosed(this, isPoweredOff() || cluster.clientLinks().isCut(server.index()));
+            listener.onClosed(this, isPoweredOff() || cluster.clientLinks().isCut(server.index()));
         }
     }
 
@@ -178,7 +183,7 @@ final class ClientConnection implements ProtocolClient.Receiver {
         if (!closed) {
             closed = true;
             client = null;
-            owner.onClosed(this, isPoweredOff());
+            listener.onClosed(this, isPoweredOff());
         }
     }
 
@@ -192,7 +197,7 @@ final class ClientConnection implements ProtocolClient.Receiver {
         }
         closed = true;
         closeClient(CLOSE_REASONS.getOrDefault(error, "Protocol Violation"));
-        owner.onClosed(this, false);
+        listener.onClosed(this, false);
     }
 
     private void closeClient(String reason) {
@@ -302,10 +307,10 @@ final class ClientConnection implements ProtocolClient.Receiver {
         sendOk();
         String account = authenticatedClient.identity().account();
         if (publish.subject().startsWith(CONTROL_PREFIX) && account.equals(SYSTEM_ACCOUNT)) {
-            owner.onControlRequest(
+            listener.onControlRequest(
                     this,
                     publish.subject().substring(CONTROL_PREFIX.length()),
-                    WireJson.utf8(publish.body()),
+                    WireJson.decodeUtf8(publish.body()),
                     publish.reply());
         } else if (publish.subject().equals(USER_INFO) && !publish.reply().isEmpty()) {
             JetStreamServer process = server.serverOrNull();

@@ -13,7 +13,7 @@ import wavetank.sim.scenario.text.DurationFormat;
  * {@code speed}.
  */
 final class ControlInterpreter {
-    private static final String SOURCE = "ctl";
+    private static final String INPUT_SOURCE_NAME = "ctl";
     private static final String STATUS = "status";
     private static final String VERBATIM_VERB = "DO";
     private static final String SPEED = "speed";
@@ -57,7 +57,7 @@ final class ControlInterpreter {
         }
         try {
             output.drainResponse();
-            run.execute(run.parseLine(SOURCE, ++lineCount, text).entry());
+            run.execute(run.parseLine(INPUT_SOURCE_NAME, ++lineCount, text).entry());
             return output.drainResponse();
         } catch (ScenarioException e) {
             return ControlResponse.error(String.valueOf(e.getMessage()));

@@ -72,9 +72,9 @@ final class MonitoringRequestParser {
     /**
      * A query parameter.
      *
-     * @param option the name of the corresponding JSON field in the service request
+     * @param jsonFieldName the name of the corresponding JSON field in the service request
      */
-    private record Parameter(String name, ParameterType kind, String option) {}
+    private record Parameter(String name, ParameterType type, String jsonFieldName) {}
 
     private static final Parameter SUBS = new Parameter("subs", ParameterType.SUBSCRIPTIONS, "subscriptions");
     private static final Parameter OFFSET = parameter("offset", ParameterType.INT);
@@ -148,8 +148,8 @@ final class MonitoringRequestParser {
         return services;
     }
 
-    private static Parameter parameter(String name, ParameterType kind) {
-        return new Parameter(name, kind, name);
+    private static Parameter parameter(String name, ParameterType type) {
+        return new Parameter(name, type, name);
     }
 
     /** Returns an HTML page that links to every endpoint. */
@@ -206,8 +206,8 @@ final class MonitoringRequestParser {
         StringBuilder json = new StringBuilder();
         for (Parameter parameter : parameters) {
             String value = values.getOrDefault(parameter.name(), "");
-            if (!value.isEmpty() && !parameter.kind().accepts(value)) {
-                return new ServiceRequest(service, "", parameter.kind().formatError(parameter.name(), value));
+            if (!value.isEmpty() && !parameter.type().accepts(value)) {
+                return new ServiceRequest(service, "", parameter.type().formatError(parameter.name(), value));
             }
             if (!value.isEmpty()) {
                 json.append(json.isEmpty() ? "" : ",").append(jsonField(parameter, value));
@@ -218,10 +218,10 @@ final class MonitoringRequestParser {
 
     private static String jsonField(Parameter parameter, String value) {
         boolean wantsSubscriptionDetails =
-                parameter.kind() == ParameterType.SUBSCRIPTIONS && value.equalsIgnoreCase("detail");
+                parameter.type() == ParameterType.SUBSCRIPTIONS && value.equalsIgnoreCase("detail");
         return wantsSubscriptionDetails
                 ? "\"subscriptions_detail\":true"
-                : quote(parameter.option()) + ":" + parameter.kind().toJson(value);
+                : quote(parameter.jsonFieldName()) + ":" + parameter.type().toJson(value);
     }
 
     private static String quote(String text) {

@@ -142,7 +142,7 @@ public final class ServedCluster implements AutoCloseable {
                     }
                 },
                 requestedPorts,
-                SocketServer.MAX_PENDING);
+                SocketServer.MAX_PENDING_BYTES);
         try {
             for (SimServer server : servers) {
                 ports.add(sockets.listen(server.index()));
@@ -212,7 +212,7 @@ public final class ServedCluster implements AutoCloseable {
         ScenarioRun run =
                 new ScenarioRun(settings.source().scenario(), settings.seed(), CliStyle.MODERN, output, false);
         settings.trace().ifPresent(run::trace);
-        settings.source().begin(run);
+        settings.source().advanceToTimelineStart(run);
         ServedCluster served = new ServedCluster(run, output, settings, factor);
         served.thread.start();
         return served;
@@ -337,14 +337,14 @@ public final class ServedCluster implements AutoCloseable {
         try {
             epoch.ifPresent(start ->
                     driver.advanceTo(Duration.between(start, Instant.now()).toNanos() / Micros.NANOS_PER_MICRO));
-            timeScale.anchor(System.nanoTime(), driver.now());
+            timeScale.setReferencePoint(System.nanoTime(), driver.now());
             long lastInputNanos = System.nanoTime();
             while (!stopping) {
                 boolean hadInput = runIteration();
                 long now = System.nanoTime();
                 if (hadInput) {
                     lastInputNanos = now;
-                } else if (!timeScale.isMax() || driver.connectionCount() == 0) {
+                } else if (!timeScale.isUnlimited() || driver.connectionCount() == 0) {
                     park(now - lastInputNanos < RECENT_INPUT_WINDOW_NANOS ? SHORT_PARK_NANOS : LONG_PARK_NANOS);
                 }
             }
@@ -387,7 +387,7 @@ public final class ServedCluster implements AutoCloseable {
             driver.flush();
         }
         if (driver.now() < target) {
-            timeScale.anchor(System.nanoTime(), driver.now());
+            timeScale.setReferencePoint(System.nanoTime(), driver.now());
         }
         int handled = 0;
         for (ExternalInput input = queue.poll();
@@ -414,7 +414,7 @@ public final class ServedCluster implements AutoCloseable {
             registerServer(started);
         }
         if (input instanceof ExternalInput.ControlCommand || driver.now() != inputTime) {
-            timeScale.anchor(System.nanoTime(), driver.now());
+            timeScale.setReferencePoint(System.nanoTime(), driver.now());
         }
     }
 

@@ -63,7 +63,7 @@ public final class SessionRecording {
          * Advances a run through its setup to the start of the scenario's timeline. If the source has an epoch, the
          * timeline starts at least {@link #STARTUP_TIME} after the epoch.
          */
-        void begin(ScenarioRun run) {
+        void advanceToTimelineStart(ScenarioRun run) {
             run.startInteractive(epoch.isPresent() ? STARTUP_TIME.toNanos() / Micros.NANOS_PER_MICRO : 0);
         }
 
@@ -178,7 +178,7 @@ public final class SessionRecording {
         ControlOutput output = new ControlOutput();
         ScenarioRun run = new ScenarioRun(source.scenario(), seed, CliStyle.MODERN, output, false);
         trace.ifPresent(run::trace);
-        source.begin(run);
+        source.advanceToTimelineStart(run);
         SimulationDriver driver = new SimulationDriver(
                 run.cluster(), new ControlInterpreter(run, output, new TimeScale(0)), ports, new NoOpFrontend());
         for (String line : lines.subList(4, lines.size())) {

@@ -21,12 +21,12 @@ import wavetank.sim.cluster.host.ServerState;
  *
  * <p>The same seed, times and inputs produce the same output bytes, and therefore the same {@link #digest}.
  */
-final class SimulationDriver implements ClientConnection.Owner {
+final class SimulationDriver implements ClientConnection.Listener {
     private static final long FNV_PRIME = 0x100000001b3L;
     private static final long FNV_OFFSET_BASIS = 0xcbf29ce484222325L;
 
     /** Interval in µs at which server state changes are propagated to listeners and clients. */
-    private static final long POLL_INTERVAL_MICROS = 10 * MILLISECOND;
+    private static final long SYNC_INTERVAL_MICROS = 10 * MILLISECOND;
 
     private final SimCluster cluster;
     private final InfoMessages infoMessages;
@@ -39,7 +39,7 @@ final class SimulationDriver implements ClientConnection.Owner {
     private final Deque<Runnable> pendingCommands = new ArrayDeque<>();
 
     /** Connections with unsent output. */
-    private final List<ClientConnection> pendingOutput = new ArrayList<>();
+    private final List<ClientConnection> connectionsWithPendingOutput = new ArrayList<>();
 
     private volatile boolean cancelled;
 
@@ -65,15 +65,15 @@ final class SimulationDriver implements ClientConnection.Owner {
         this.control = control;
         this.network = network;
         cluster.servers().forEach(server -> listeners.add(new ListenerState(server.incarnation())));
-        cluster.loop().at(now() + POLL_INTERVAL_MICROS, this::poll);
+        cluster.loop().at(now() + SYNC_INTERVAL_MICROS, this::syncServerStatesPeriodically);
     }
 
-    private void poll() {
+    private void syncServerStatesPeriodically() {
         if (cancelled) {
             throw new CancellationException("the simulation was cancelled");
         }
         syncServerStates();
-        cluster.loop().at(now() + POLL_INTERVAL_MICROS, this::poll);
+        cluster.loop().at(now() + SYNC_INTERVAL_MICROS, this::syncServerStatesPeriodically);
     }
 
     /**
@@ -243,13 +243,13 @@ final class SimulationDriver implements ClientConnection.Owner {
 
     /** Sends all pending output to the clients. */
     void flush() {
-        pendingOutput.forEach(this::send);
-        pendingOutput.clear();
+        connectionsWithPendingOutput.forEach(this::send);
+        connectionsWithPendingOutput.clear();
     }
 
     @Override
     public void onOutputPending(ClientConnection client) {
-        pendingOutput.add(client);
+        connectionsWithPendingOutput.add(client);
     }
 
     private void closeConnectionsOf(SimServer server) {

@@ -57,7 +57,7 @@ final class SocketServer implements NetworkFrontend {
     private static final long PING_INTERVAL_SECONDS = 120;
 
     /** NATS {@code MAX_PENDING_SIZE}. */
-    static final long MAX_PENDING = 64 << 20;
+    static final long MAX_PENDING_BYTES = 64 << 20;
 
     /** NATS {@code DEFAULT_FLUSH_DEADLINE}. */
     private static final long WRITE_DEADLINE_SECONDS = 10;
@@ -69,7 +69,7 @@ final class SocketServer implements NetworkFrontend {
      * Limit in bytes for the pending output of all clients. A client is disconnected if its pending output exceeds what
      * remains of this limit.
      */
-    private static final long MAX_TOTAL_PENDING = Runtime.getRuntime().maxMemory() / 4;
+    private static final long MAX_TOTAL_PENDING_BYTES = Runtime.getRuntime().maxMemory() / 4;
 
     private static final int BACKLOG = 512;
 
@@ -159,11 +159,11 @@ final class SocketServer implements NetworkFrontend {
 
         void write(byte[] bytes) {
             long clientPendingBytes = pendingBytes.addAndGet(bytes.length);
-            long remainingTotalBytes = MAX_TOTAL_PENDING - totalPendingBytes.addAndGet(bytes.length);
+            long remainingTotalBytes = MAX_TOTAL_PENDING_BYTES - totalPendingBytes.addAndGet(bytes.length);
             if (clientPendingBytes == bytes.length) {
                 lastProgressNanos = System.nanoTime();
             }
-            if (clientPendingBytes > maxPending || clientPendingBytes > remainingTotalBytes) {
+            if (clientPendingBytes > maxPendingBytes || clientPendingBytes > remainingTotalBytes) {
                 onWritten(bytes.length);
                 closeChannel(channel);
                 return;
@@ -201,7 +201,7 @@ final class SocketServer implements NetworkFrontend {
 
     private final InputSink inputs;
     private final List<Integer> ports;
-    private final long maxPending;
+    private final long maxPendingBytes;
     private final EventLoopGroup ioGroup;
 
     /** The thread that opens and closes the listeners. It never blocks, so callers can safely wait for it. */
@@ -226,11 +226,11 @@ final class SocketServer implements NetworkFrontend {
     /**
      * Creates a server without open listeners.
      *
-     * @param maxPending pending bytes above which a client is disconnected as a slow consumer
+     * @param maxPendingBytes pending bytes above which a client is disconnected as a slow consumer
      */
-    SocketServer(InputSink inputs, List<Integer> ports, long maxPending) {
+    SocketServer(InputSink inputs, List<Integer> ports, long maxPendingBytes) {
         this.inputs = inputs;
-        this.maxPending = maxPending;
+        this.maxPendingBytes = maxPendingBytes;
         this.ports = new ArrayList<>(ports);
         this.listeners = new ArrayList<>(Collections.nCopies(ports.size(), null));
         this.httpListeners = new ArrayList<>(listeners);

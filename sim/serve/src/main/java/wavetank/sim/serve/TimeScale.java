@@ -8,17 +8,17 @@ import java.util.Optional;
  */
 final class TimeScale {
     /** Unlimited speed. */
-    static final double MAX = Double.POSITIVE_INFINITY;
+    static final double UNLIMITED = Double.POSITIVE_INFINITY;
 
     private static final double MAX_FACTOR = 10_000;
     private static final long NANOS_PER_MICRO = 1_000;
 
-    /** Virtual µs to advance between two polls for input at {@link #MAX} speed. */
-    private static final long MAX_SPEED_STEP = 2_000;
+    /** Virtual µs to advance between two polls for input at {@link #UNLIMITED} speed. */
+    private static final long UNLIMITED_SPEED_STEP_MICROS = 2_000;
 
     private double speed;
-    private long wallStart;
-    private long virtualStart;
+    private long referenceWallNanos;
+    private long referenceVirtualMicros;
 
     TimeScale(double speed) {
         this.speed = speed;
@@ -30,7 +30,7 @@ final class TimeScale {
      */
     static Optional<Double> parseSpeed(String text) {
         if (text.equals("max")) {
-            return Optional.of(MAX);
+            return Optional.of(UNLIMITED);
         }
         if (!text.matches("\\d{1,5}(\\.\\d{1,3})?x?")) {
             return Optional.empty();
@@ -43,14 +43,14 @@ final class TimeScale {
         speed = newSpeed;
     }
 
-    boolean isMax() {
-        return speed == MAX;
+    boolean isUnlimited() {
+        return speed == UNLIMITED;
     }
 
     /** Sets the pair of wall-clock and virtual times from which later times are computed. */
-    void anchor(long wallNanos, long virtualMicros) {
-        wallStart = wallNanos;
-        virtualStart = virtualMicros;
+    void setReferencePoint(long wallNanos, long virtualMicros) {
+        referenceWallNanos = wallNanos;
+        referenceVirtualMicros = virtualMicros;
     }
 
     /**
@@ -59,9 +59,9 @@ final class TimeScale {
      * @param now the current virtual time
      */
     long virtualTimeAt(long wallNanos, long now) {
-        if (isMax()) {
-            return now + MAX_SPEED_STEP;
+        if (isUnlimited()) {
+            return now + UNLIMITED_SPEED_STEP_MICROS;
         }
-        return virtualStart + (long) ((double) (wallNanos - wallStart) / NANOS_PER_MICRO * speed);
+        return referenceVirtualMicros + (long) ((double) (wallNanos - referenceWallNanos) / NANOS_PER_MICRO * speed);
     }
 }

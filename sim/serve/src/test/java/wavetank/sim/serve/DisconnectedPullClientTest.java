@@ -30,9 +30,9 @@ final class DisconnectedPullClientTest {
     /**
      * Returns a harness for a cluster with stream {@code O} and its consumer {@code C}, each with three replicas.
      *
-     * @param settings additional JSON fields of the consumer configuration, each preceded by a comma
+     * @param extraConfigFields additional JSON fields of the consumer configuration, each preceded by a comma
      */
-    private static ProtocolHarness harnessWithConsumer(String settings) {
+    private static ProtocolHarness harnessWithConsumer(String extraConfigFields) {
         ProtocolHarness harness = ProtocolHarness.of("C1:3", 1);
         long client = harness.login(0, ProtocolHarness.APP_CONNECT);
         harness.send(
@@ -49,7 +49,7 @@ final class DisconnectedPullClientTest {
                         "$JS.API.CONSUMER.CREATE.O.C",
                         "in",
                         "{\"stream_name\":\"O\",\"config\":{\"name\":\"C\",\"durable_name\":\"C\",\"ack_policy\":\"explicit\",\"num_replicas\":3"
-                                + settings + "}}"));
+                                + extraConfigFields + "}}"));
         harness.runFor(2 * SECOND);
         return harness;
     }
@@ -66,7 +66,7 @@ final class DisconnectedPullClientTest {
 
     @ParameterizedTest
     @ValueSource(longs = {0, 800, 1_600})
-    void undeliveredMessagesAreDeliveredOnceToNextClient(long delay) {
+    void undeliveredMessagesAreDeliveredOnceToNextClient(long disconnectDelayMicros) {
         ProtocolHarness harness = harnessWithConsumer("");
         long publisher = harness.login(0, ProtocolHarness.APP_CONNECT);
         for (int i = 0; i < 5; i++) {
@@ -78,7 +78,7 @@ final class DisconnectedPullClientTest {
         harness.send(
                 disconnectingClient,
                 "SUB a 1\r\nSUB b 2\r\n" + pullRequest("a", batchOf100) + pullRequest("b", batchOf100));
-        harness.runFor(delay);
+        harness.runFor(disconnectDelayMicros);
         harness.disconnect(disconnectingClient);
         harness.runFor(SECOND / 2);
         harness.send(publisher, pub("o.x", "in", "m5"));
@@ -100,7 +100,7 @@ final class DisconnectedPullClientTest {
 
     @ParameterizedTest
     @ValueSource(longs = {900, 1_000, 1_100, 1_200})
-    void otherWaitingClientReceivesMessageImmediately(long delay) {
+    void otherWaitingClientReceivesMessageImmediately(long disconnectDelayMicros) {
         ProtocolHarness harness = harnessWithConsumer("");
         long publisher = harness.login(0, ProtocolHarness.APP_CONNECT);
         long disconnectingClient = harness.login(consumerLeader(harness), ProtocolHarness.APP_CONNECT);
@@ -111,7 +111,7 @@ final class DisconnectedPullClientTest {
         harness.send(otherClient, "SUB y 1\r\n" + pullRequest("y", batchOfOne));
         harness.runFor(100 * MILLISECOND);
         harness.send(publisher, pub("o.1", "in", "hello"));
-        harness.runFor(delay);
+        harness.runFor(disconnectDelayMicros);
         boolean alreadyDelivered = harness.receive(disconnectingClient).contains("hello");
         harness.disconnect(disconnectingClient);
         harness.runFor(SECOND);

@@ -122,9 +122,9 @@ final class ProtocolHarness implements NetworkFrontend {
     }
 
     /** Connects and authenticates a client, and discards the server's handshake messages. */
-    long login(int server, String connect) {
+    long login(int server, String connectCommand) {
         long connection = connect(server);
-        send(connection, connect + "PING\r\n");
+        send(connection, connectCommand + "PING\r\n");
         receive(connection);
         return connection;
     }

@@ -23,9 +23,9 @@ final class RecordedSessionTest {
      *
      * @param actor a client index, or {@code operator} for a control command
      * @param input protocol text, a monitoring path or a control command; empty to disconnect
-     * @param pause virtual µs until the next step
+     * @param delayMicros virtual µs until the next step
      */
-    private record SessionStep(String actor, String input, long pause) {}
+    private record SessionStep(String actor, String input, long delayMicros) {}
 
     @Property(tries = 40, shrinking = ShrinkingMode.BOUNDED)
     void replayMatchesOriginalSession(
@@ -81,7 +81,7 @@ final class RecordedSessionTest {
             harness.send(clients.get(clientIndex), step.input());
         }
         // Advance in small steps, as `wavetank serve` does.
-        long end = harness.driver().now() + step.pause();
+        long end = harness.driver().now() + step.delayMicros();
         while (harness.driver().now() < end) {
             harness.runFor(Math.min(500, end - harness.driver().now()));
         }
@@ -89,7 +89,7 @@ final class RecordedSessionTest {
 
     @Provide
     Arbitrary<List<SessionStep>> steps() {
-        Arbitrary<Long> pauses = Arbitraries.frequencyOf(
+        Arbitrary<Long> delays = Arbitraries.frequencyOf(
                 net.jqwik.api.Tuple.of(6, Arbitraries.just(0L)),
                 net.jqwik.api.Tuple.of(3, Arbitraries.longs().between(1, 3_000)),
                 net.jqwik.api.Tuple.of(1, Arbitraries.longs().between(3_000, 900_000)));
@@ -112,8 +112,8 @@ final class RecordedSessionTest {
                                 "nonsense\r\n",
                                 "/jsz?streams=true",
                                 ""),
-                        pauses)
-                .as((actor, input, pause) -> new SessionStep(Integer.toString(actor), input, pause));
+                        delays)
+                .as((actor, input, delayMicros) -> new SessionStep(Integer.toString(actor), input, delayMicros));
         Arbitrary<SessionStep> operatorSteps = Combinators.combine(
                         Arbitraries.of(
                                 "pause n2-c1",
@@ -124,8 +124,8 @@ final class RecordedSessionTest {
                                 "heal all",
                                 "nats stream info S",
                                 "advance 100ms"),
-                        pauses)
-                .as((input, pause) -> new SessionStep("operator", input, pause));
+                        delays)
+                .as((input, delayMicros) -> new SessionStep("operator", input, delayMicros));
         return Arbitraries.frequencyOf(net.jqwik.api.Tuple.of(5, clientSteps), net.jqwik.api.Tuple.of(1, operatorSteps))
                 .list();
     }

@@ -337,7 +337,7 @@ final class ServedClusterTest {
         long client = harness.login(0, LOGIN);
         harness.send(client, "SUB a 1\r\nSUB in 2\r\nHPUB a 25 27\r\nNATS/1.0  204  x\r\nA:b\r\n\r\nhi\r\n");
         harness.runFor(10_000);
-        assertThat(harness.httpGet(0, "/connz").body()).contains(traffic(1, 27, 1, 27));
+        assertThat(harness.httpGet(0, "/connz").body()).contains(trafficCountersJson(1, 27, 1, 27));
         request(harness, client, "STREAM.CREATE.S", "{\"name\":\"S\",\"subjects\":[\"s\"],\"allow_direct\":true}");
         String before = harness.httpGet(0, "/connz").body();
         request(harness, client, "DIRECT.GET.S", "{\"seq\":1}");
@@ -352,7 +352,7 @@ final class ServedClusterTest {
         harness.waitFor(client, "MSG in 2 ");
     }
 
-    private static String traffic(int inMessages, int inBytes, int outMessages, int outBytes) {
+    private static String trafficCountersJson(int inMessages, int inBytes, int outMessages, int outBytes) {
         return "\"in_msgs\": %d,\n      \"out_msgs\": %d,\n      \"in_bytes\": %d,\n      \"out_bytes\": %d"
                 .formatted(inMessages, outMessages, inBytes, outBytes);
     }
@@ -377,7 +377,7 @@ final class ServedClusterTest {
         harness.send(client, "SUB in 1\r\nPUB a..b in 3\r\nabc\r\nPUB $SYS.REQ.USER.INFO 2\r\nhi\r\n");
         harness.runFor(10_000);
         assertThat(harness.receive(client)).contains("NATS/1.0 503");
-        assertThat(harness.httpGet(0, "/connz").body()).contains(traffic(2, 5, 0, 0));
+        assertThat(harness.httpGet(0, "/connz").body()).contains(trafficCountersJson(2, 5, 0, 0));
     }
 
     @Test
@@ -391,7 +391,7 @@ final class ServedClusterTest {
         harness.send(other, "HPUB a 18 20\r\nNATS/1.0\r\nA: b\r\n\r\nhi\r\n");
         harness.runFor(10_000);
         assertThat(harness.receive(withoutHeaders)).isEqualTo("MSG a 1 2\r\nhi\r\n");
-        assertThat(harness.httpGet(0, "/connz").body()).contains(traffic(0, 0, 1, 2));
+        assertThat(harness.httpGet(0, "/connz").body()).contains(trafficCountersJson(0, 0, 1, 2));
     }
 
     @Test
@@ -451,10 +451,10 @@ final class ServedClusterTest {
                     .contains("Stream S was created");
             assertThat(exchange(url, LOGIN + "SUB in 1\r\nPUB s in 5\r\nhello\r\n", "}"))
                     .contains("\"seq\":1");
-            assertThat(control(url, "status")).contains("n2-c1=up");
+            assertThat(sendControlCommand(url, "status")).contains("n2-c1=up");
             cluster.execute("kill n2-c1");
             cluster.execute("nats pub --jetstream s hello");
-            assertThat(control(url, "status")).contains("n2-c1=killed");
+            assertThat(sendControlCommand(url, "status")).contains("n2-c1=killed");
             cluster.execute("start n2-c1");
             CountDownLatch joined = new CountDownLatch(1);
             cluster.onServerJoined(server -> joined.countDown());
@@ -474,7 +474,7 @@ final class ServedClusterTest {
 
     /** The scenario's workloads must not have started when the first client can connect. */
     @Test
-    void scenarioStartsAtWallClockTimeOfServing() {
+    void timelineStartsAtWallClockTimeWhenServingBegins() {
         String text =
                 """
                 scenario: served
@@ -486,7 +486,7 @@ final class ServedClusterTest {
         SessionRecording.Source source = new SessionRecording.Source(
                 "o.yaml", text, Optional.of(servedAt.minus(SessionRecording.Source.STARTUP_TIME)));
         ScenarioRun run = new ScenarioRun(source.scenario(), 1, CliStyle.MODERN, new ControlOutput(), false);
-        source.begin(run);
+        source.advanceToTimelineStart(run);
         assertThat(run.time()).isZero();
         assertThat(source.scenario().epoch().plusNanos(run.cluster().now() * 1_000))
                 .isEqualTo(servedAt);
@@ -497,13 +497,13 @@ final class ServedClusterTest {
         try (ServedCluster cluster = ServedCluster.start(ServedCluster.Settings.of("C1:3", 12, "max"))) {
             String url = cluster.url(0);
             for (String server : cluster.servers()) {
-                assertThat(control(url, "kill " + server)).contains("kill " + server);
+                assertThat(sendControlCommand(url, "kill " + server)).contains("kill " + server);
             }
-            assertThat(control(url, "status")).endsWith(" n1-c1=killed n2-c1=killed n3-c1=killed");
-            assertThat(control(cluster.url(2), "start n1-c1")).contains("start n1-c1");
-            assertThat(control(url, "status")).contains("n1-c1=up");
-            assertThat(control(url, "pause n1-c1")).contains("pause n1-c1");
-            assertThat(control(url, "resume n1-c1")).contains("resume n1-c1");
+            assertThat(sendControlCommand(url, "status")).endsWith(" n1-c1=killed n2-c1=killed n3-c1=killed");
+            assertThat(sendControlCommand(cluster.url(2), "start n1-c1")).contains("start n1-c1");
+            assertThat(sendControlCommand(url, "status")).contains("n1-c1=up");
+            assertThat(sendControlCommand(url, "pause n1-c1")).contains("pause n1-c1");
+            assertThat(sendControlCommand(url, "resume n1-c1")).contains("resume n1-c1");
         }
     }
 
@@ -562,7 +562,7 @@ final class ServedClusterTest {
         }
     }
 
-    private static String control(String url, String line) {
+    private static String sendControlCommand(String url, String line) {
         try {
             return ControlClient.send(url, line).text();
         } catch (ControlClient.UnreachableException e) {

@@ -46,13 +46,13 @@ public final class ServedRun implements AutoCloseable {
     private static final long PARK_NANOS = 300_000;
 
     /** Virtual µs for a newly connected program to send its commands. */
-    private static final long CONNECT_GRACE = 500_000;
+    private static final long CONNECT_GRACE_MICROS = 500_000;
 
     /** Virtual µs for the cluster to notice a disconnect. */
-    private static final long DISCONNECT_GRACE = 2_000;
+    private static final long DISCONNECT_GRACE_MICROS = 2_000;
 
     /** Virtual µs for background programs to print the messages they received. */
-    private static final long OUTPUT_GRACE = 5_000_000;
+    private static final long OUTPUT_GRACE_MICROS = 5_000_000;
 
     private final LinkedBlockingQueue<ExternalInput> queue = new LinkedBlockingQueue<>();
 
@@ -63,7 +63,7 @@ public final class ServedRun implements AutoCloseable {
 
     private record BackgroundProcess(Process process, Path output) {}
 
-    private final List<BackgroundProcess> background = new ArrayList<>();
+    private final List<BackgroundProcess> backgroundProcesses = new ArrayList<>();
     private final SocketServer sockets;
     private final SimulationDriver driver;
     private final List<Integer> ports;
@@ -84,7 +84,7 @@ public final class ServedRun implements AutoCloseable {
                     }
                 },
                 ports,
-                SocketServer.MAX_PENDING);
+                SocketServer.MAX_PENDING_BYTES);
         for (int server = 0; server < servers; server++) {
             sockets.setAccepting(server, true);
         }
@@ -121,19 +121,19 @@ public final class ServedRun implements AutoCloseable {
     public void startInBackground(ProcessBuilder program) {
         try {
             Path output = Files.createTempFile("background", ".txt"); // A pipe would eventually fill up.
-            background.add(new BackgroundProcess(
+            backgroundProcesses.add(new BackgroundProcess(
                     program.redirectOutput(output.toFile()).start(), output));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
         long lastIterationNanos = System.nanoTime();
         while (driver.connectionCount()
-                < background.stream()
+                < backgroundProcesses.stream()
                         .filter(backgroundProcess -> backgroundProcess.process.isAlive())
                         .count()) {
             lastIterationNanos = runIteration(lastIterationNanos);
         }
-        long graceEnd = driver.now() + CONNECT_GRACE;
+        long graceEnd = driver.now() + CONNECT_GRACE_MICROS;
         while (driver.now() < graceEnd) {
             lastIterationNanos = runIteration(lastIterationNanos);
         }
@@ -143,18 +143,18 @@ public final class ServedRun implements AutoCloseable {
      * Sends SIGINT to all background programs at the same virtual time.
      *
      * @param expectedLineCounts the number of output lines to wait for from each program, in start order; the wait
-     *     lasts at most {@link #OUTPUT_GRACE}
+     *     lasts at most {@link #OUTPUT_GRACE_MICROS}
      * @return the result of each program
      */
     public List<RealNatsCli.Result> stopBackgroundProcesses(List<Long> expectedLineCounts) {
-        long deadline = driver.now() + OUTPUT_GRACE;
+        long deadline = driver.now() + OUTPUT_GRACE_MICROS;
         long lastIterationNanos = System.nanoTime();
         while (driver.now() < deadline && !havePrinted(expectedLineCounts)) {
             lastIterationNanos = runIteration(lastIterationNanos);
         }
         try {
             List<RealNatsCli.Result> result = new ArrayList<>();
-            for (BackgroundProcess backgroundProcess : background) {
+            for (BackgroundProcess backgroundProcess : backgroundProcesses) {
                 new ProcessBuilder("kill", "-INT", Long.toString(backgroundProcess.process.pid()))
                         .start()
                         .waitFor();
@@ -166,7 +166,7 @@ public final class ServedRun implements AutoCloseable {
                         backgroundProcess.process.waitFor(), Files.readString(backgroundProcess.output)));
                 Files.delete(backgroundProcess.output);
             }
-            background.clear();
+            backgroundProcesses.clear();
             return result;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -177,7 +177,7 @@ public final class ServedRun implements AutoCloseable {
 
     private boolean havePrinted(List<Long> expectedLineCounts) {
         for (int i = 0; i < expectedLineCounts.size(); i++) {
-            try (Stream<String> printed = Files.lines(background.get(i).output)) {
+            try (Stream<String> printed = Files.lines(backgroundProcesses.get(i).output)) {
                 if (printed.count() < expectedLineCounts.get(i)) {
                     return false;
                 }
@@ -212,7 +212,7 @@ public final class ServedRun implements AutoCloseable {
         try {
             Process process = program.start();
             CompletableFuture<String> text = CompletableFuture.supplyAsync(() -> interact(process, interaction));
-            int backgroundCount = background.size();
+            int backgroundCount = backgroundProcesses.size();
             long startedAt = System.nanoTime();
             long lastIterationNanos = startedAt;
             while (!text.isDone() || driver.connectionCount() > backgroundCount) {
@@ -222,7 +222,7 @@ public final class ServedRun implements AutoCloseable {
                     process.toHandle().destroyForcibly();
                 }
             }
-            driver.advanceTo(driver.now() + DISCONNECT_GRACE);
+            driver.advanceTo(driver.now() + DISCONNECT_GRACE_MICROS);
             return new RealNatsCli.Result(process.waitFor(), text.join());
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -69,7 +69,7 @@ public final class ConformanceCommand implements Callable<Integer> {
             console.out().accept(ComparisonTable.header());
         }
         for (TimingMeasurement measurement : selected) {
-            TimingComparison comparison = measurement.compare(sample(measurement));
+            TimingComparison comparison = measurement.compare(collectTimings(measurement));
             console.out().accept(json ? formatJson(comparison) : ComparisonTable.row(comparison));
             status = comparison.isWithinTolerance() ? status : ExitCodes.FAILED;
         }
@@ -80,7 +80,7 @@ public final class ConformanceCommand implements Callable<Integer> {
      * Runs a measurement once per seed, in parallel, and returns the timings in ms. The runs are independent and the
      * results stay in seed order, so the output is deterministic.
      */
-    private double[] sample(TimingMeasurement measurement) {
+    private double[] collectTimings(TimingMeasurement measurement) {
         return LongStream.rangeClosed(1, measurement.runCount(seeds))
                 .parallel()
                 .mapToObj(measurement::times)

@@ -14,7 +14,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import wavetank.sim.cli.output.RunArtifacts;
-import wavetank.sim.cli.output.RunRecord;
+import wavetank.sim.cli.output.RunInputs;
 import wavetank.sim.cli.support.CliConsole;
 import wavetank.sim.cli.support.ExitCodes;
 import wavetank.sim.cli.support.ScenarioFiles;
@@ -64,17 +64,17 @@ public final class DeterminismCommand implements Callable<Integer> {
                     .boxed()
                     .toList();
             for (long seed : seedList) {
-                status = Math.max(status, compare(scenario, seed));
+                status = Math.max(status, runTwiceAndCompareTraces(scenario, seed));
             }
         }
         return status;
     }
 
-    private int compare(Scenario scenario, long seed) throws IOException, InterruptedException {
+    private int runTwiceAndCompareTraces(Scenario scenario, long seed) throws IOException, InterruptedException {
         Path tempDir = Files.createTempDirectory("wavetank");
         try {
             Path record = tempDir.resolve("record.ndjson");
-            RunRecord run = new RunRecord(
+            RunInputs run = new RunInputs(
                     scenario.file(),
                     ScenarioFiles.selfContainedText(scenario, false),
                     seed,

@@ -105,7 +105,7 @@ public final class NatsCommand implements Callable<Integer> {
     /** Runs the scenario up to the given time, discarding its output. */
     private static ScenarioRun runUntil(Scenario scenario, long seed, CliStyle style, long time) {
         if (time == Micros.NEVER) {
-            ScenarioRun run = new ScenarioRun(withoutSettling(scenario), seed, style, new NoOpOutput());
+            ScenarioRun run = new ScenarioRun(withoutHealingOrExpectations(scenario), seed, style, new NoOpOutput());
             run.run(OptionalLong.empty());
             return run;
         }
@@ -119,7 +119,7 @@ public final class NatsCommand implements Callable<Integer> {
      * Returns a copy that neither heals the faults at the end of the timeline nor checks expectations, so that the
      * command sees the faults that are still active.
      */
-    private static Scenario withoutSettling(Scenario scenario) {
+    private static Scenario withoutHealingOrExpectations(Scenario scenario) {
         return scenario.toBuilder()
                 .settle(new SettleSpec(
                         false, scenario.settle().core(), scenario.settle().leaveDown()))

@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import wavetank.sim.cli.output.ResultDirectory;
-import wavetank.sim.cli.output.RunRecord;
+import wavetank.sim.cli.output.RunInputs;
 import wavetank.sim.cli.support.CliConsole;
 import wavetank.sim.cli.support.ExitCodes;
 import wavetank.sim.cli.support.OutputPaths;
@@ -39,14 +39,14 @@ public final class ReplayCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        List<String> recorded = ScenarioFiles.readText(recording, ResultDirectory.RECORD)
+        List<String> recorded = ScenarioFiles.readText(recording, ResultDirectory.RECORDING_FILE_NAME)
                 .lines()
                 .toList();
         OutputPaths.checkDistinct(List.of(recording), trace);
         try (TextFileWriter traceFile = trace.isEmpty() ? null : new TextFileWriter(trace)) {
             Optional<Consumer<String>> traceSink =
                     Optional.ofNullable(traceFile).map(file -> file::append);
-            return !recorded.isEmpty() && RunRecord.isHeader(recorded.get(0))
+            return !recorded.isEmpty() && RunInputs.isHeader(recorded.get(0))
                     ? replayRuns(recorded, traceSink)
                     : replaySession(recorded, traceSink);
         } catch (SessionRecording.InvalidRecordingException e) {
@@ -58,7 +58,7 @@ public final class ReplayCommand implements Callable<Integer> {
         int status = ExitCodes.OK;
         for (int from = 0; from < recorded.size(); ) {
             int end = from + 1;
-            while (end < recorded.size() && !RunRecord.isHeader(recorded.get(end))) {
+            while (end < recorded.size() && !RunInputs.isHeader(recorded.get(end))) {
                 end++;
             }
             status = Math.max(status, replayRun(recorded.subList(from, end), traceSink));
@@ -69,7 +69,7 @@ public final class ReplayCommand implements Callable<Integer> {
 
     /** Replays one run and compares its events with the recorded ones, line by line. */
     private int replayRun(List<String> recorded, Optional<Consumer<String>> traceSink) {
-        RunRecord run = RunRecord.parse(recorded.get(0));
+        RunInputs run = RunInputs.parse(recorded.get(0));
         traceSink.ifPresent(trace -> trace.accept(run.traceHeader()));
         List<String> replayed = new ArrayList<>();
         run.replay(replayed::add, traceSink);

@@ -20,7 +20,7 @@ import wavetank.sim.cli.output.JUnitReport;
 import wavetank.sim.cli.output.JsonRunOutput;
 import wavetank.sim.cli.output.ResultDirectory;
 import wavetank.sim.cli.output.RunArtifacts;
-import wavetank.sim.cli.output.RunRecord;
+import wavetank.sim.cli.output.RunInputs;
 import wavetank.sim.cli.output.ScenarioTally;
 import wavetank.sim.cli.output.SeedTally;
 import wavetank.sim.cli.support.CliConsole;
@@ -115,7 +115,7 @@ public final class RunCommand implements Callable<Integer> {
      * The GitHub Actions report, present only with {@code --report github}. It is never passed to a lambda, because
      * that would load the class, and slow down startup, even when the option is not used.
      */
-    private Optional<GithubReport> github = Optional.empty();
+    private Optional<GithubReport> githubReporter = Optional.empty();
 
     @Option(
             names = "--checks",
@@ -155,7 +155,7 @@ public final class RunCommand implements Callable<Integer> {
         }
         GithubReport githubReport =
                 new GithubReport(report, console, config.toArguments(), json ? console.err() : console.out());
-        github = Optional.of(githubReport);
+        githubReporter = Optional.of(githubReport);
         try {
             return githubReport.callAndRecordErrors(this::runAll);
         } finally {
@@ -207,7 +207,7 @@ public final class RunCommand implements Callable<Integer> {
             for (ScheduledRuns scheduled : scheduledRuns) {
                 status = Math.max(
                         status,
-                        RunExecutor.statusOf(
+                        RunExecutor.callAndPrintScenarioError(
                                 () -> awaitAndReport(scheduled, artifacts, junitReport, scenarioTally), console));
             }
         }
@@ -248,8 +248,9 @@ public final class RunCommand implements Callable<Integer> {
                 artifacts.needsScenarioText() ? ScenarioFiles.selfContainedText(scenario, config.isPresent()) : "";
         List<Callable<RunExecutor.CompletedRun>> runs = new ArrayList<>();
         scenario.seeds().stream().forEach(seed -> {
-            RunRecord run = new RunRecord(scenario.file(), text, seed, outputStyle, checkInvariants, end);
-            RunOutput findings = github.isEmpty() ? null : github.get().track(scenario, run);
+            RunInputs run = new RunInputs(scenario.file(), text, seed, outputStyle, checkInvariants, end);
+            RunOutput findings =
+                    githubReporter.isEmpty() ? null : githubReporter.get().track(scenario, run);
             Function<Consumer<String>, RunResult> task = out -> {
                 RunOutput output = failuresOnly
                         ? new FailureOnlyOutput(scenario, outputStyle, out)
@@ -271,9 +272,10 @@ public final class RunCommand implements Callable<Integer> {
             JUnitReport junitReport,
             @Nullable ScenarioTally scenarioTally)
             throws Exception {
-        return github.isEmpty()
+        return githubReporter.isEmpty()
                 ? collectResults(scheduled, artifacts, junitReport, scenarioTally)
-                : github.get()
+                : githubReporter
+                        .get()
                         .callAndRecordErrors(() -> collectResults(scheduled, artifacts, junitReport, scenarioTally));
     }
 
@@ -294,10 +296,10 @@ public final class RunCommand implements Callable<Integer> {
                 console.checkStdoutOpen();
             }
         });
-        for (SeedTally.UnmetQuota unmet : tally.unmetQuotas()) {
+        for (SeedTally.UnmetPassRate unmet : tally.unmetPassRates()) {
             console.out().accept(json ? SeedTally.toJson(unmet) : unmet.text());
-            if (github.isPresent()) {
-                github.get().addUnmet(scenario, unmet);
+            if (githubReporter.isPresent()) {
+                githubReporter.get().addUnmetPassRate(scenario, unmet);
             }
         }
         if (scenarioTally != null) {

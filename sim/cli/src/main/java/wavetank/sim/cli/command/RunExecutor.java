@@ -76,7 +76,7 @@ final class RunExecutor implements AutoCloseable {
      * Calls {@code scenarioRuns} and returns the exit status that it produces. A {@link ScenarioException} is printed
      * and reported as bad input instead of being thrown, so that the remaining scenarios still run.
      */
-    static int statusOf(Callable<Integer> scenarioRuns, CliConsole console) throws Exception {
+    static int callAndPrintScenarioError(Callable<Integer> scenarioRuns, CliConsole console) throws Exception {
         try {
             return scenarioRuns.call();
         } catch (ScenarioException e) {

@@ -82,14 +82,14 @@ public final class ServeCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         Scenario scenario = clusterOptions.loadScenario(file, console);
-        List<Integer> ports = ports(scenario, port, DEFAULT_CLIENT_PORT, Topology.Ports::clients);
-        List<Integer> httpPorts = ports(scenario, http, DEFAULT_MONITORING_PORT, Topology.Ports::monitoring);
+        List<Integer> ports = assignPorts(scenario, port, DEFAULT_CLIENT_PORT, Topology.Ports::clients);
+        List<Integer> httpPorts = assignPorts(scenario, http, DEFAULT_MONITORING_PORT, Topology.Ports::monitoring);
         if (!ServedCluster.isValidSpeed(speed)) {
             throw new UsageException("invalid --speed '" + speed + "': expected a factor such as 10x, or max");
         }
         long runSeed = ClusterOptions.resolveSeed(seed, console, scenario);
         SessionRecording.Source source = new SessionRecording.Source(
-                scenario.file(), clusterOptions.scenarioText(file, scenario), epoch(scenario));
+                scenario.file(), clusterOptions.scenarioText(file, scenario), realTimeEpoch(scenario));
         OutputPaths.checkDistinct(file.isEmpty() ? List.of() : List.of(file), record);
         try (TextFileWriter recordFile = record.isEmpty() ? null : new TextFileWriter(record);
                 ServedCluster served = start(new ServedCluster.Settings(
@@ -125,7 +125,7 @@ public final class ServeCommand implements Callable<Integer> {
      * scenario sets its own epoch. The clocks must match because real clients compute timestamps, such as a consumer
      * start time of one hour ago, from their own clocks.
      */
-    private static Optional<Instant> epoch(Scenario scenario) {
+    private static Optional<Instant> realTimeEpoch(Scenario scenario) {
         return scenario.epoch().equals(Scenario.DEFAULT_EPOCH)
                 ? Optional.of(Instant.now()
                         .minus(SessionRecording.Source.STARTUP_TIME)
@@ -137,7 +137,7 @@ public final class ServeCommand implements Callable<Integer> {
      * Assigns a port to each server: consecutive ports from the requested one if given, otherwise the server's
      * configured port, otherwise consecutive ports from the default.
      */
-    private static List<Integer> ports(
+    private static List<Integer> assignPorts(
             Scenario scenario,
             @Nullable Integer requested,
             int defaultPort,

@@ -58,7 +58,7 @@ import wavetank.sim.shell.TerminalPrompter;
             "  printf 'kill n1-c1\\nadvance 10s\\nnats server list\\n' | wavetank shell"
         })
 public final class ShellCommand implements Callable<Integer> {
-    private static final String SOURCE = "shell";
+    private static final String SOURCE_NAME = "shell";
 
     private final CliConsole console;
 
@@ -95,7 +95,7 @@ public final class ShellCommand implements Callable<Integer> {
         boolean isInteractive = console.isInteractive();
         RunOutput output = new TextOutput(scenario, Version.text(), outputStyle, false, console.out());
         ShellSession session = new ShellSession(
-                SOURCE, scenario, text, runSeed, outputStyle, output, console.out(), ShellCommand::write);
+                SOURCE_NAME, scenario, text, runSeed, outputStyle, output, console.out(), ShellCommand::write);
         session.setProgramRunner(new SubprocessRunner());
         return isInteractive ? runInteractive(session) : runScripted(session);
     }

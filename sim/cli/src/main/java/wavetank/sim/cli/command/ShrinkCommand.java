@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import wavetank.sim.cli.output.RunRecord;
+import wavetank.sim.cli.output.RunInputs;
 import wavetank.sim.cli.support.CliConsole;
 import wavetank.sim.cli.support.ExitCodes;
 import wavetank.sim.cli.support.ScenarioFiles;
@@ -70,8 +70,8 @@ public final class ShrinkCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         String text = ScenarioFiles.readText(file);
-        if (RunRecord.isHeader(text)) {
-            RunRecord run = findFailingRun(text);
+        if (RunInputs.isHeader(text)) {
+            RunInputs run = findFailingRun(text);
             return shrink(run.scenario(), run.text(), Seeds.of(run.seed(), run.seed()));
         }
         Scenario scenario = ScenarioFiles.load(file, config.read(console), console);
@@ -82,11 +82,11 @@ public final class ShrinkCommand implements Callable<Integer> {
     }
 
     /** Returns the first failing run in a recording, restricted to {@code --seed} if that is given. */
-    private RunRecord findFailingRun(String record) {
+    private RunInputs findFailingRun(String record) {
         Optional<Seeds> requestedSeed = OptionValues.seed(seed, console);
         return record.lines()
-                .filter(RunRecord::isHeader)
-                .map(RunRecord::parse)
+                .filter(RunInputs::isHeader)
+                .map(RunInputs::parse)
                 .filter(run -> requestedSeed.isEmpty() || requestedSeed.get().equals(Seeds.of(run.seed(), run.seed())))
                 .filter(run -> RunFailure.find(run.scenario(), run.seed()).isPresent())
                 .findFirst()

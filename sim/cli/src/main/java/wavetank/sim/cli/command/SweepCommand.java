@@ -15,7 +15,7 @@ import wavetank.sim.cli.output.FailureOnlyOutput;
 import wavetank.sim.cli.output.JsonRunOutput;
 import wavetank.sim.cli.output.ResultDirectory;
 import wavetank.sim.cli.output.RunArtifacts;
-import wavetank.sim.cli.output.RunRecord;
+import wavetank.sim.cli.output.RunInputs;
 import wavetank.sim.cli.output.SeedTally;
 import wavetank.sim.cli.output.SweepTable;
 import wavetank.sim.cli.support.CliConsole;
@@ -140,7 +140,7 @@ public final class SweepCommand implements Callable<Integer> {
         try (RunArtifacts files = new RunArtifacts("", "", "", "", outDirectory)) {
             files.run(
                     scenario,
-                    new RunRecord(scenario.file(), text, seed, CliStyle.MODERN, true, OptionalLong.empty()),
+                    new RunInputs(scenario.file(), text, seed, CliStyle.MODERN, true, OptionalLong.empty()),
                     new NoOpOutput());
         }
     }
@@ -163,7 +163,8 @@ public final class SweepCommand implements Callable<Integer> {
         for (int i = 0; i < runsByScenario.size(); i++) {
             Scenario scenario = scenarios.get(i);
             List<Callable<RunExecutor.CompletedRun>> runs = runsByScenario.get(i);
-            status = Math.max(status, RunExecutor.statusOf(() -> printResults(scenario, runs), console));
+            status = Math.max(
+                    status, RunExecutor.callAndPrintScenarioError(() -> printResults(scenario, runs), console));
         }
         return status;
     }
@@ -174,7 +175,7 @@ public final class SweepCommand implements Callable<Integer> {
             console.out().accept(completed.text());
             onRunCompleted(scenario, completed.result());
         });
-        tally.unmetQuotas().forEach(unmet -> console.out().accept(json ? SeedTally.toJson(unmet) : unmet.text()));
+        tally.unmetPassRates().forEach(unmet -> console.out().accept(json ? SeedTally.toJson(unmet) : unmet.text()));
         console.out().accept(json ? tally.toJson(scenario.file(), seeds) : tally.text(seeds));
         return tally.status();
     }
@@ -189,7 +190,9 @@ public final class SweepCommand implements Callable<Integer> {
         for (int i = 0; i < runsByScenario.size(); i++) {
             Scenario scenario = scenarios.get(i);
             List<Callable<RunExecutor.CompletedRun>> runs = runsByScenario.get(i);
-            status = Math.max(status, RunExecutor.statusOf(() -> printRow(table, scenario, runs, failures), console));
+            status = Math.max(
+                    status,
+                    RunExecutor.callAndPrintScenarioError(() -> printRow(table, scenario, runs, failures), console));
         }
         console.out().accept(failures.isEmpty() ? "" : "\n" + failures);
         return status;
@@ -209,7 +212,7 @@ public final class SweepCommand implements Callable<Integer> {
             }
             onRunCompleted(scenario, completed.result());
         });
-        tally.unmetQuotas()
+        tally.unmetPassRates()
                 .forEach(unmet -> failures.append(scenario.file()).append('\n').append(unmet.text()));
         console.out().accept(table.row(scenario, results));
         return tally.status();

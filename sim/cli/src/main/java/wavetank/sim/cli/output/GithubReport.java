@@ -87,7 +87,7 @@ public final class GithubReport {
     }
 
     /** Returns the output that collects a run's findings. Must be called before the run starts. */
-    public RunFindings track(Scenario scenario, RunRecord run) {
+    public RunFindings track(Scenario scenario, RunInputs run) {
         RunFindings findings = new RunFindings(scenario, run, run.reproduceCommand() + reproduceFlags);
         runs.add(findings);
         return findings;
@@ -104,7 +104,7 @@ public final class GithubReport {
     }
 
     /** Records an expectation whose pass rate across the seeds was below the required minimum. */
-    public void addUnmet(Scenario scenario, SeedTally.UnmetQuota unmet) {
+    public void addUnmetPassRate(Scenario scenario, SeedTally.UnmetPassRate unmet) {
         String text = "actual: " + unmet.actual() + "\nreproduce: ./wavetank run " + ShellWords.quote(scenario.file())
                 + " --seeds " + scenario.seeds().text() + reproduceFlags;
         scenarioFindings.add(
@@ -132,12 +132,14 @@ public final class GithubReport {
         }
         problems.sort(Comparator.comparing(problem -> problem.first().kind()));
         Map<String, Integer> problemCountByFile = new HashMap<>();
-        SortedMap<Integer, List<Problem>> byRank = new TreeMap<>();
+        SortedMap<Integer, List<Problem>> byPositionWithinFile = new TreeMap<>();
         for (Problem problem : problems) {
-            int rank = problemCountByFile.merge(problem.first().file(), 1, Integer::sum);
-            byRank.computeIfAbsent(rank, r -> new ArrayList<>()).add(problem);
+            int positionWithinFile = problemCountByFile.merge(problem.first().file(), 1, Integer::sum);
+            byPositionWithinFile
+                    .computeIfAbsent(positionWithinFile, r -> new ArrayList<>())
+                    .add(problem);
         }
-        return byRank.values().stream().flatMap(List::stream).toList();
+        return byPositionWithinFile.values().stream().flatMap(List::stream).toList();
     }
 
     private static void add(List<Problem> problems, Finding finding, long seed) {

@@ -36,12 +36,13 @@ final class GithubSummary {
     String render(List<Problem> problems, List<RunFindings> runs) {
         List<RunResult> results =
                 runs.stream().map(RunFindings::result).filter(Objects::nonNull).toList();
-        add("### wavetank: " + count(results, Verdict.PASS) + " passed, " + count(results, Verdict.FAIL) + " failed, "
-                + count(results, Verdict.INCONCLUSIVE) + " inconclusive\n\n");
-        addAll(problems.stream().map(GithubSummary::section).toList(), remainingBytes / 2, "findings");
+        appendIfFits("### wavetank: " + count(results, Verdict.PASS) + " passed, " + count(results, Verdict.FAIL)
+                + " failed, " + count(results, Verdict.INCONCLUSIVE) + " inconclusive\n\n");
+        appendUpToLimit(problems.stream().map(GithubSummary::section).toList(), remainingBytes / 2, "findings");
         if (!results.isEmpty()
-                && add("\n| result | scenario | seed | virtual | acked | lost |\n|---|---|--:|--:|--:|--:|\n")) {
-            addAll(
+                && appendIfFits(
+                        "\n| result | scenario | seed | virtual | acked | lost |\n|---|---|--:|--:|--:|--:|\n")) {
+            appendUpToLimit(
                     runs.stream()
                             .filter(run -> run.result() != null)
                             .map(GithubSummary::row)
@@ -58,22 +59,22 @@ final class GithubSummary {
     }
 
     /** Appends parts in order, up to {@code maxBytes} bytes, and then notes how many were omitted. */
-    private void addAll(List<String> parts, long maxBytes, String noun) {
+    private void appendUpToLimit(List<String> parts, long maxBytes, String itemsLabel) {
         long reserve = remainingBytes - maxBytes;
         for (int i = 0; i < parts.size(); i++) {
             if (remainingBytes - bytes(parts.get(i)) < reserve) {
                 text.append("\n… and ")
                         .append(Numbers.formatGrouped(parts.size() - i))
                         .append(" more ")
-                        .append(noun)
+                        .append(itemsLabel)
                         .append(" omitted to fit the size limit\n");
                 return;
             }
-            add(parts.get(i));
+            appendIfFits(parts.get(i));
         }
     }
 
-    private boolean add(String part) {
+    private boolean appendIfFits(String part) {
         long bytes = bytes(part);
         if (bytes > remainingBytes) {
             return false;

@@ -17,7 +17,7 @@ import wavetank.sim.scenario.Scenario;
  * Run output as newline-delimited JSON. Within one schema version, fields may be added but never removed or changed.
  */
 public final class JsonRunOutput implements RunOutput {
-    private static final int SCHEMA = 1;
+    private static final int SCHEMA_VERSION = 1;
 
     private final Scenario scenario;
     private final CliStyle style;
@@ -39,7 +39,7 @@ public final class JsonRunOutput implements RunOutput {
     @Override
     public void onRunStarted(long seed) {
         writeLine("start", line -> {
-            line.writeNumberProperty("schema", SCHEMA);
+            line.writeNumberProperty("schema", SCHEMA_VERSION);
             line.writeStringProperty("wavetank", Version.text());
             line.writeStringProperty("file", scenario.file());
             line.writeNumberProperty("seed", seed);

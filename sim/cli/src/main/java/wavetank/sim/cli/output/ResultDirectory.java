@@ -29,7 +29,7 @@ import wavetank.sim.scenario.Scenario;
  * {@code junit.xml} and {@code run.html}. Names contain no timestamps, so two directories can be diffed.
  */
 public final class ResultDirectory implements AutoCloseable {
-    public static final String RECORD = "record.ndjson";
+    public static final String RECORDING_FILE_NAME = "record.ndjson";
 
     private final Scenario scenario;
     private final CliStyle style;
@@ -39,7 +39,7 @@ public final class ResultDirectory implements AutoCloseable {
     private final TextFileWriter trace;
     private final RunOutput output;
 
-    ResultDirectory(String directory, Scenario scenario, RunRecord run) {
+    ResultDirectory(String directory, Scenario scenario, RunInputs run) {
         this.scenario = scenario;
         this.style = run.style();
         try {
@@ -48,11 +48,11 @@ public final class ResultDirectory implements AutoCloseable {
             throw new UsageException("--out " + directory + ": cannot be written: " + IoErrors.describe(e));
         }
         write("scenario.yaml", run.text());
-        this.record = new TextFileWriter(path.resolve(RECORD).toString());
+        this.record = new TextFileWriter(path.resolve(RECORDING_FILE_NAME).toString());
         this.text = new TextFileWriter(path.resolve("result.txt").toString());
         this.trace = new TextFileWriter(path.resolve("trace.txt").toString());
         this.output = new CompositeOutput(List.of(
-                run.recorder(scenario, record::writeLine),
+                run.startRecording(scenario, record::writeLine),
                 new TextOutput(scenario, Version.text(), run.style(), false, text::append),
                 new NoOpOutput() {
                     @Override
@@ -102,7 +102,7 @@ public final class ResultDirectory implements AutoCloseable {
     /** Returns the exporters for {@code run.html} and {@code trace.json}. */
     List<RunExporter> exporters() {
         HtmlReportExporter report = new HtmlReportExporter(page -> write("run.html", page));
-        return List.of(report, new PerfettoExporter(report, tracks -> write("trace.json", tracks)));
+        return List.of(report, new PerfettoExporter(report, perfettoJson -> write("trace.json", perfettoJson)));
     }
 
     private void finish(RunResult result) {

@@ -47,7 +47,7 @@ public final class RunArtifacts implements AutoCloseable {
     }
 
     /** Runs a scenario, sending its events to {@code consoleOutput} and to the requested files. */
-    public RunResult run(Scenario scenario, RunRecord run, RunOutput consoleOutput) {
+    public RunResult run(Scenario scenario, RunInputs run, RunOutput consoleOutput) {
         List<RunOutput> outputs = new ArrayList<>(List.of(consoleOutput));
         List<Consumer<String>> traces = new ArrayList<>();
         if (trace != null) {
@@ -55,7 +55,7 @@ public final class RunArtifacts implements AutoCloseable {
             traces.add(trace::append);
         }
         if (record != null) {
-            outputs.add(run.recorder(scenario, record::writeLine));
+            outputs.add(run.startRecording(scenario, record::writeLine));
         }
         List<RunExporter> exporters = new ArrayList<>();
         if (html != null) {

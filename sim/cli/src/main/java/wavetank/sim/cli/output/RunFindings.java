@@ -39,12 +39,12 @@ final class RunFindings extends NoOpOutput {
     }
 
     private final Scenario scenario;
-    private final RunRecord run;
+    private final RunInputs run;
     private final String reproduceCommand;
     private final List<Finding> findings = new ArrayList<>();
     private @Nullable RunResult result;
 
-    RunFindings(Scenario scenario, RunRecord run, String reproduceCommand) {
+    RunFindings(Scenario scenario, RunInputs run, String reproduceCommand) {
         this.scenario = scenario;
         this.run = run;
         this.reproduceCommand = reproduceCommand;

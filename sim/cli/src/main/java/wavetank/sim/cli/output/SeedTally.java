@@ -14,13 +14,13 @@ public final class SeedTally {
      * The required and the observed pass rate of an expectation that must be met with a minimum percentage of the
      * seeds.
      */
-    private static final class SeedQuota {
+    private static final class PassRate {
         final SourceLocation location;
         final double requiredPercent;
         int metRuns;
         int runs;
 
-        SeedQuota(SourceLocation location, double requiredPercent) {
+        PassRate(SourceLocation location, double requiredPercent) {
             this.location = location;
             this.requiredPercent = requiredPercent;
         }
@@ -31,13 +31,13 @@ public final class SeedTally {
     }
 
     /** An expectation whose pass rate across the seeds was below the required minimum. */
-    public record UnmetQuota(SourceLocation location, String expectation, String actual) {
+    public record UnmetPassRate(SourceLocation location, String expectation, String actual) {
         public String text() {
             return "UNMET " + expectation + ": " + actual + "\n";
         }
     }
 
-    private final Map<String, SeedQuota> quotas = new LinkedHashMap<>();
+    private final Map<String, PassRate> passRates = new LinkedHashMap<>();
     private int passed;
     private int failed;
     private int inconclusive;
@@ -50,20 +50,21 @@ public final class SeedTally {
         }
         for (RunResult.Outcome outcome : result.expectations()) {
             outcome.requiredPercent().ifPresent(percent -> {
-                SeedQuota quota =
-                        quotas.computeIfAbsent(outcome.text(), t -> new SeedQuota(outcome.location(), percent));
-                quota.runs++;
-                quota.metRuns += outcome.met() ? 1 : 0;
+                PassRate passRate =
+                        passRates.computeIfAbsent(outcome.text(), t -> new PassRate(outcome.location(), percent));
+                passRate.runs++;
+                passRate.metRuns += outcome.met() ? 1 : 0;
             });
         }
     }
 
     /** Returns the expectations whose pass rate was below the required minimum. */
-    public List<UnmetQuota> unmetQuotas() {
-        List<UnmetQuota> unmet = new ArrayList<>();
-        quotas.forEach((text, quota) -> {
-            if (!quota.isMet()) {
-                unmet.add(new UnmetQuota(quota.location, text, "in " + quota.metRuns + " of " + quota.runs));
+    public List<UnmetPassRate> unmetPassRates() {
+        List<UnmetPassRate> unmet = new ArrayList<>();
+        passRates.forEach((text, passRate) -> {
+            if (!passRate.isMet()) {
+                unmet.add(
+                        new UnmetPassRate(passRate.location, text, "in " + passRate.metRuns + " of " + passRate.runs));
             }
         });
         return unmet;
@@ -74,7 +75,7 @@ public final class SeedTally {
         if (inconclusive > 0) {
             return ExitCodes.INCONCLUSIVE;
         }
-        return failed > 0 || !unmetQuotas().isEmpty() ? ExitCodes.FAILED : ExitCodes.OK;
+        return failed > 0 || !unmetPassRates().isEmpty() ? ExitCodes.FAILED : ExitCodes.OK;
     }
 
     public String text(String seeds) {
@@ -92,7 +93,7 @@ public final class SeedTally {
         });
     }
 
-    public static String toJson(UnmetQuota unmet) {
+    public static String toJson(UnmetPassRate unmet) {
         return JsonLine.format(line -> {
             line.writeStringProperty("type", "unmet");
             line.writeStringProperty("text", unmet.expectation());

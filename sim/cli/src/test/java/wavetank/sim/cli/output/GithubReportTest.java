@@ -150,7 +150,7 @@ final class GithubReportTest {
         GithubReport report = new GithubReport(
                 "github", CliConsole.piped(out::append, out::append, new TreeMap<>()), "", out::append);
         Scenario scenario = ScenarioReader.read("kill.yaml", KILL_SCENARIO);
-        RunRecord run = new RunRecord("kill.yaml", KILL_SCENARIO, 7, CliStyle.MODERN, true, OptionalLong.of(9_000_000));
+        RunInputs run = new RunInputs("kill.yaml", KILL_SCENARIO, 7, CliStyle.MODERN, true, OptionalLong.of(9_000_000));
         RunFindings findings = report.track(scenario, run);
         findings.onExpectationFailed(
                 5_000_000,
@@ -182,7 +182,7 @@ final class GithubReportTest {
     }
 
     @Test
-    void anUnknownReportIsBadInput() {
+    void rejectsUnknownReportType() {
         assertThat(CliResult.run("run", directory.resolve("kill.yaml").toString(), "--report", "gitlab"))
                 .isEqualTo(
                         new CliResult(ExitCodes.BAD_INPUT, "", "wavetank: unknown report 'gitlab': expected github\n"));

@@ -46,7 +46,7 @@ final class ConsumerHistory {
     /** Creates the history of a consumer that was restored with the given state. */
     ConsumerHistory(Instant created, ConsumerSnapshot initialState) {
         this(created);
-        skippedUpTo = initialState.deliveredStream();
+        skippedUpTo = initialState.deliveredStreamSeq();
         delivered.addAll(initialState.pending().keySet());
     }
 

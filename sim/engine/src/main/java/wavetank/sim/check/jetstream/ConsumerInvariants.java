@@ -108,8 +108,8 @@ final class ConsumerInvariants implements ClusterObserver {
         ConsumerState state = node.state();
         if (view.term() >= history.lastCheckedTerm) {
             history.lastCheckedTerm = view.term();
-            boolean hasRegressed =
-                    state.floorStream() < history.streamAckFloor || state.floorConsumer() < history.consumerAckFloor;
+            boolean hasRegressed = state.ackFloorStreamSeq() < history.streamAckFloor
+                    || state.ackFloorConsumerSeq() < history.consumerAckFloor;
             if (hasRegressed
                     && !(streams.hasRemovals(node.account(), node.stream())
                             && isFullyAckedUpTo(state, history.streamAckFloor))) {
@@ -120,10 +120,11 @@ final class ConsumerInvariants implements ClusterObserver {
                         view.self(),
                         "an ack floor of at least " + history.streamAckFloor + " (consumer sequence "
                                 + history.consumerAckFloor + ")",
-                        "ack floor " + state.floorStream() + " (consumer sequence " + state.floorConsumer() + ")");
+                        "ack floor " + state.ackFloorStreamSeq() + " (consumer sequence " + state.ackFloorConsumerSeq()
+                                + ")");
             }
-            history.streamAckFloor = state.floorStream();
-            history.consumerAckFloor = state.floorConsumer();
+            history.streamAckFloor = state.ackFloorStreamSeq();
+            history.consumerAckFloor = state.ackFloorConsumerSeq();
         }
         checkBounds(group, view.self(), node);
     }
@@ -134,9 +135,9 @@ final class ConsumerInvariants implements ClusterObserver {
      * applied all acknowledgments.
      */
     private static boolean isFullyAckedUpTo(ConsumerState state, long upTo) {
-        return state.deliveredStream() >= upTo
+        return state.deliveredStreamSeq() >= upTo
                 && state.pending()
-                        .subMap(Math.min(state.floorStream(), upTo) + 1, upTo + 1)
+                        .subMap(Math.min(state.ackFloorStreamSeq(), upTo) + 1, upTo + 1)
                         .isEmpty();
     }
 
@@ -146,21 +147,22 @@ final class ConsumerInvariants implements ClusterObserver {
      */
     private void checkBounds(String group, int server, ConsumerNode node) {
         ConsumerState state = node.state();
-        boolean floorsInBounds =
-                state.floorStream() <= state.deliveredStream() && state.floorConsumer() <= state.deliveredConsumer();
+        boolean floorsInBounds = state.ackFloorStreamSeq() <= state.deliveredStreamSeq()
+                && state.ackFloorConsumerSeq() <= state.deliveredConsumerSeq();
         StreamNode stream = stream(server, node);
         boolean deliveredInBounds = stream == null
-                || state.deliveredConsumer() == 0
-                || state.deliveredStream() <= stream.store().lastSeq();
+                || state.deliveredConsumerSeq() == 0
+                || state.deliveredStreamSeq() <= stream.store().lastSeq();
         if (!floorsInBounds
-                || (!deliveredInBounds && state.deliveredStream() > streams.lastSeq(node.account(), node.stream()))) {
+                || (!deliveredInBounds
+                        && state.deliveredStreamSeq() > streams.lastSeq(node.account(), node.stream()))) {
             report(
                     Invariant.C2,
                     group,
                     node,
                     server,
                     "ack floor ≤ delivered sequence ≤ last stream sequence",
-                    state.floorStream() + ", " + state.deliveredStream() + ", "
+                    state.ackFloorStreamSeq() + ", " + state.deliveredStreamSeq() + ", "
                             + streams.lastSeq(node.account(), node.stream()));
         }
     }
@@ -249,17 +251,19 @@ final class ConsumerInvariants implements ClusterObserver {
     void checkFinalState() {
         for (StreamAssignment stream : replicas.assignments().streams()) {
             for (ConsumerAssignment consumer : replicas.assignments().consumers(stream.account(), stream.name())) {
-                checkFinalState(stream, consumer, replicas.mostAdvanced(consumer));
+                checkFinalState(stream, consumer, replicas.mostUpToDateReplicas(consumer));
             }
         }
     }
 
     private void checkFinalState(
-            StreamAssignment stream, ConsumerAssignment consumer, List<ReplicaLocator.ConsumerReplica> mostAdvanced) {
-        if (mostAdvanced.isEmpty()) {
+            StreamAssignment stream,
+            ConsumerAssignment consumer,
+            List<ReplicaLocator.ConsumerReplica> mostUpToDateReplicas) {
+        if (mostUpToDateReplicas.isEmpty()) {
             return;
         }
-        ReplicaLocator.ConsumerReplica first = mostAdvanced.get(0);
+        ReplicaLocator.ConsumerReplica first = mostUpToDateReplicas.get(0);
         StreamNode streamNode = stream(first.server(), first.node());
         ConsumerHistory history = history(first.server(), first.node());
         if (streamNode != null && history.hasAllDeliveries()) {
@@ -268,10 +272,10 @@ final class ConsumerInvariants implements ClusterObserver {
         if (streamNode != null && history.hasAllAcks()) {
             checkAckAccounting(stream, consumer, first, streamNode.store(), history);
         }
-        for (ReplicaLocator.ConsumerReplica other : mostAdvanced) {
+        for (ReplicaLocator.ConsumerReplica other : mostUpToDateReplicas) {
             long firstSeq = streamNode == null ? 0 : streamNode.store().firstSeq();
-            boolean isEitherApplying = hasUnappliedEntries(first.node()) || hasUnappliedEntries(other.node());
-            if (!isEitherApplying
+            boolean eitherHasUnappliedEntries = hasUnappliedEntries(first.node()) || hasUnappliedEntries(other.node());
+            if (!eitherHasUnappliedEntries
                     && !hasEqualState(first.node().state(), other.node().state(), firstSeq)) {
                 reporter.report(
                         Invariant.C4,
@@ -301,7 +305,7 @@ final class ConsumerInvariants implements ClusterObserver {
      * immediately, but followers do not.
      */
     private static boolean hasEqualState(ConsumerState a, ConsumerState b, long firstSeq) {
-        return a.deliveredConsumer() == b.deliveredConsumer()
+        return a.deliveredConsumerSeq() == b.deliveredConsumerSeq()
                 && a.pending()
                         .tailMap(firstSeq)
                         .keySet()
@@ -309,8 +313,9 @@ final class ConsumerInvariants implements ClusterObserver {
     }
 
     private static String describe(ConsumerState state) {
-        return "delivered " + state.deliveredStream() + " (consumer sequence " + state.deliveredConsumer()
-                + "), ack floor " + state.floorStream() + " (consumer sequence " + state.floorConsumer() + "), pending "
+        return "delivered " + state.deliveredStreamSeq() + " (consumer sequence " + state.deliveredConsumerSeq()
+                + "), ack floor " + state.ackFloorStreamSeq() + " (consumer sequence " + state.ackFloorConsumerSeq()
+                + "), pending "
                 + state.pending().keySet();
     }
 
@@ -324,7 +329,7 @@ final class ConsumerInvariants implements ClusterObserver {
         if (consumer.config().deliverPolicy() == DeliverPolicy.LAST_PER_SUBJECT) {
             return;
         }
-        long lastSeqToCheck = Math.min(replica.node().state().deliveredStream(), store.lastSeq());
+        long lastSeqToCheck = Math.min(replica.node().state().deliveredStreamSeq(), store.lastSeq());
         for (long seq = Math.max(1, store.firstSeq()); seq <= lastSeqToCheck; seq++) {
             StoredMessage message = store.get(seq);
             if (message != null && replica.node().matchesFilter(message.subject()) && history.isUndelivered(seq)) {
@@ -353,7 +358,7 @@ final class ConsumerInvariants implements ClusterObserver {
             return;
         }
         ConsumerState state = replica.node().state();
-        long lastSeqToCheck = Math.min(state.deliveredStream(), store.lastSeq());
+        long lastSeqToCheck = Math.min(state.deliveredStreamSeq(), store.lastSeq());
         for (long seq = Math.max(1, store.firstSeq()); seq <= lastSeqToCheck; seq++) {
             boolean isPending = state.pending().containsKey(seq);
             if (store.get(seq) != null && isPending != history.isPending(seq)) {

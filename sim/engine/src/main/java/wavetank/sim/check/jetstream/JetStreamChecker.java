@@ -56,7 +56,7 @@ public final class JetStreamChecker implements ClusterObserver {
 
     /** Returns whether every server hosts exactly its assigned replicas and no message expiry is pending. */
     public boolean hasConverged() {
-        return members.problems().isEmpty() && !streams.isExpiring();
+        return members.problems().isEmpty() && !streams.hasPendingExpiry();
     }
 
     /**

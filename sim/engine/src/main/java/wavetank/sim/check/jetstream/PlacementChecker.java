@@ -67,7 +67,7 @@ final class PlacementChecker {
      * Returns the cluster to which a stream belongs if its placement does not specify one. For a stream that is being
      * moved, this is the cluster of the last peer in its list.
      */
-    private String homeCluster(StreamAssignment stream) {
+    private String defaultCluster(StreamAssignment stream) {
         List<Integer> peers = stream.group().peers();
         return peers.size() > stream.config().numReplicas()
                 ? cluster.spec().servers().get(peers.get(peers.size() - 1)).cluster()
@@ -77,7 +77,7 @@ final class PlacementChecker {
     private String checkPlacement(ClusterSpec.Server server, StreamAssignment stream) {
         Placement placement = stream.config().placement();
         String requiredCluster =
-                placement == null || placement.cluster().isEmpty() ? homeCluster(stream) : placement.cluster();
+                placement == null || placement.cluster().isEmpty() ? defaultCluster(stream) : placement.cluster();
         if (!requiredCluster.isEmpty() && !requiredCluster.equals(server.cluster())) {
             return server.name() + " is in cluster " + server.cluster() + ", not in " + requiredCluster;
         }

@@ -188,9 +188,9 @@ final class ReadInvariants implements ClusterObserver {
         long highestVisibleSeq = replica.history.order.highestCompletedBefore(read.invokedAt);
         long missedSeq = 0;
         if (read.target == NEWEST) {
-            missedSeq = replica.history.firstRetained(seq, highestVisibleSeq);
+            missedSeq = replica.history.findRetainedSeq(seq, highestVisibleSeq);
         } else if (seq == 0 && read.target != OTHER && read.target <= highestVisibleSeq) {
-            missedSeq = replica.history.firstRetained(read.target - 1, read.target);
+            missedSeq = replica.history.findRetainedSeq(read.target - 1, read.target);
         }
         if (missedSeq > 0) {
             reporter.reportStaleRead(
@@ -207,7 +207,7 @@ final class ReadInvariants implements ClusterObserver {
                 client.id() + " " + replica.server + " " + replica.group, new LastRead(replica.node, Math.max(seq, 0)));
         boolean isSameReplica = previousRead != null && previousRead.node == replica.node;
         long missedSeq =
-                previousRead != null && isSameReplica ? replica.history.firstRetained(seq, previousRead.seq) : 0;
+                previousRead != null && isSameReplica ? replica.history.findRetainedSeq(seq, previousRead.seq) : 0;
         if (missedSeq > 0) {
             reporter.report(
                     Invariant.H1,

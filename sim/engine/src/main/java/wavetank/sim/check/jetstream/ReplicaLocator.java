@@ -82,8 +82,8 @@ final class ReplicaLocator {
     }
 
     /** Returns the stream's replicas with the highest applied index, which must all be equal. */
-    List<StreamReplica> mostAdvanced(StreamAssignment stream) {
-        return mostAdvanced(
+    List<StreamReplica> mostUpToDateReplicas(StreamAssignment stream) {
+        return mostUpToDateReplicas(
                 stream.group(),
                 (server, inspector) -> {
                     StreamNode node = inspector.stream(stream.account(), stream.name());
@@ -93,8 +93,8 @@ final class ReplicaLocator {
     }
 
     /** Returns the consumer's replicas with the highest applied index. */
-    List<ConsumerReplica> mostAdvanced(ConsumerAssignment consumer) {
-        return mostAdvanced(
+    List<ConsumerReplica> mostUpToDateReplicas(ConsumerAssignment consumer) {
+        return mostUpToDateReplicas(
                 consumer.group(),
                 (server, inspector) -> {
                     ConsumerNode node = inspector.consumer(consumer.account(), consumer.stream(), consumer.name());
@@ -115,7 +115,7 @@ final class ReplicaLocator {
         RaftMember memberOf(T replica);
     }
 
-    private <T> List<T> mostAdvanced(GroupAssignment group, Finder<T> finder, MemberAccessor<T> accessor) {
+    private <T> List<T> mostUpToDateReplicas(GroupAssignment group, Finder<T> finder, MemberAccessor<T> accessor) {
         List<T> replicas = new ArrayList<>();
         long applied = 0;
         for (int server : group.peers()) {

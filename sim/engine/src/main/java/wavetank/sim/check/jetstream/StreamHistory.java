@@ -50,7 +50,7 @@ final class StreamHistory {
      * Whether the stream's configuration has ever allowed automatic removal of messages, for example by limits or the
      * retention policy.
      */
-    private boolean hadRemovingConfig;
+    private boolean everAllowedAutomaticRemoval;
 
     /** The highest sequence observed on any replica. */
     private long lastSeq;
@@ -91,7 +91,7 @@ final class StreamHistory {
      */
     boolean onApplied(StreamStore store) {
         lastSeq = Math.max(lastSeq, store.lastSeq());
-        hadRemovingConfig |= removesMessages(store.config());
+        everAllowedAutomaticRemoval |= allowsAutomaticRemoval(store.config());
         boolean hasPrematureDelete = pendingDeletes.removeIf(seq -> seq > store.lastSeq());
         removed.addAll(pendingDeletes);
         pendingDeletes.clear();
@@ -113,7 +113,7 @@ final class StreamHistory {
 
     /** Records a configuration that was assigned to the stream, however briefly. */
     void recordConfig(StreamConfig config) {
-        hadRemovingConfig |= removesMessages(config);
+        everAllowedAutomaticRemoval |= allowsAutomaticRemoval(config);
     }
 
     long lastSeq() {
@@ -134,7 +134,7 @@ final class StreamHistory {
         return seq < removedBelow || removed.contains(seq);
     }
 
-    private static boolean removesMessages(StreamConfig config) {
+    private static boolean allowsAutomaticRemoval(StreamConfig config) {
         return config.maxMsgs() > 0
                 || config.maxBytes() > 0
                 || config.maxAgeNanos() > 0
@@ -146,7 +146,7 @@ final class StreamHistory {
 
     /** Returns whether a limit, the retention policy or a client request may have removed the message. */
     private boolean mayBeRemoved(long seq, StreamConfig config) {
-        return hadRemovingConfig || removesMessages(config) || hasUnloggedRemovals || isRemoved(seq);
+        return everAllowedAutomaticRemoval || allowsAutomaticRemoval(config) || hasUnloggedRemovals || isRemoved(seq);
     }
 
     // ---- acknowledgments
@@ -176,18 +176,18 @@ final class StreamHistory {
      * Returns a sequence greater than {@code after} and at most {@code last} that clients have seen and that cannot
      * have been removed, or 0 if there is none.
      */
-    long firstRetained(long after, long last) {
+    long findRetainedSeq(long after, long last) {
         long first = Math.max(after + 1, removedBelow);
-        if (hadRemovingConfig || hasUnloggedRemovals || first > last) {
+        if (everAllowedAutomaticRemoval || hasUnloggedRemovals || first > last) {
             return 0;
         }
-        long retained = firstRetained(ackedMessages.subMap(first, last + 1).keySet());
+        long retained = findRetainedSeq(ackedMessages.subMap(first, last + 1).keySet());
         return retained > 0
                 ? retained
-                : firstRetained(readMessages.subMap(first, last + 1).keySet());
+                : findRetainedSeq(readMessages.subMap(first, last + 1).keySet());
     }
 
-    private long firstRetained(LongSortedSet seenSeqs) {
+    private long findRetainedSeq(LongSortedSet seenSeqs) {
         for (long seq : seenSeqs) {
             if (!removed.contains(seq)) {
                 return seq;

@@ -332,9 +332,9 @@ final class StreamInvariants implements ClusterObserver {
     }
 
     /** Returns whether a replica is about to expire messages that other replicas may already have deleted. */
-    boolean isExpiring() {
+    boolean hasPendingExpiry() {
         return replicas.assignments().streams().stream()
-                .flatMap(stream -> replicas.mostAdvanced(stream).stream())
+                .flatMap(stream -> replicas.mostUpToDateReplicas(stream).stream())
                 .anyMatch(replica -> replica.node().hasExpiredMessages());
     }
 
@@ -345,9 +345,9 @@ final class StreamInvariants implements ClusterObserver {
     long checkFinalState() {
         long unexpected = 0;
         for (StreamAssignment stream : replicas.assignments().streams()) {
-            List<ReplicaLocator.StreamReplica> mostAdvanced = replicas.mostAdvanced(stream);
-            if (!mostAdvanced.isEmpty()) {
-                FinalStateCheck check = new FinalStateCheck(stream, mostAdvanced);
+            List<ReplicaLocator.StreamReplica> mostUpToDateReplicas = replicas.mostUpToDateReplicas(stream);
+            if (!mostUpToDateReplicas.isEmpty()) {
+                FinalStateCheck check = new FinalStateCheck(stream, mostUpToDateReplicas);
                 check.checkDurability();
                 check.checkReplicaEquality();
                 check.checkRemovals();
@@ -362,22 +362,23 @@ final class StreamInvariants implements ClusterObserver {
     private final class FinalStateCheck {
         final StreamAssignment stream;
         final String group;
-        final List<ReplicaLocator.StreamReplica> mostAdvanced;
+        final List<ReplicaLocator.StreamReplica> mostUpToDateReplicas;
         final StreamHistory history;
 
-        FinalStateCheck(StreamAssignment stream, List<ReplicaLocator.StreamReplica> mostAdvanced) {
+        FinalStateCheck(StreamAssignment stream, List<ReplicaLocator.StreamReplica> mostUpToDateReplicas) {
             this.stream = stream;
             this.group = stream.group().name();
-            this.mostAdvanced = mostAdvanced;
-            this.history =
-                    history(mostAdvanced.get(0).server(), mostAdvanced.get(0).node());
+            this.mostUpToDateReplicas = mostUpToDateReplicas;
+            this.history = history(
+                    mostUpToDateReplicas.get(0).server(),
+                    mostUpToDateReplicas.get(0).node());
         }
 
         /** Checks that no acknowledged message is lost (D2). */
         void checkDurability() {
             long maxMissing = 0;
             List<Integer> servers = new ArrayList<>();
-            for (ReplicaLocator.StreamReplica replica : mostAdvanced) {
+            for (ReplicaLocator.StreamReplica replica : mostUpToDateReplicas) {
                 long missing = history.countMissing(replica.node());
                 if (missing > 0) {
                     servers.add(replica.server());
@@ -398,8 +399,8 @@ final class StreamInvariants implements ClusterObserver {
 
         /** Checks that the replicas store the same messages (D5). */
         void checkReplicaEquality() {
-            ReplicaLocator.StreamReplica first = mostAdvanced.get(0);
-            for (ReplicaLocator.StreamReplica other : mostAdvanced) {
+            ReplicaLocator.StreamReplica first = mostUpToDateReplicas.get(0);
+            for (ReplicaLocator.StreamReplica other : mostUpToDateReplicas) {
                 String difference =
                         describeDifference(first.node().store(), other.node().store());
                 if (!difference.isEmpty()) {
@@ -436,7 +437,7 @@ final class StreamInvariants implements ClusterObserver {
 
         /** Checks that no deleted message has reappeared (D4). */
         void checkRemovals() {
-            for (ReplicaLocator.StreamReplica replica : mostAdvanced) {
+            for (ReplicaLocator.StreamReplica replica : mostUpToDateReplicas) {
                 StreamStore store = replica.node().store();
                 for (long seq = Math.max(1, store.firstSeq()); seq <= store.lastSeq(); seq++) {
                     if (store.get(seq) != null && history.isRemoved(seq)) {
@@ -457,7 +458,7 @@ final class StreamInvariants implements ClusterObserver {
         void checkDuplicates() {
             Map<String, StoredMessage> latestByMessageId = new HashMap<>();
             long window = stream.config().duplicateWindowNanos() / Micros.NANOS_PER_MICRO;
-            StreamStore store = mostAdvanced.get(0).node().store();
+            StreamStore store = mostUpToDateReplicas.get(0).node().store();
             for (long seq = Math.max(1, store.firstSeq()); seq <= store.lastSeq(); seq++) {
                 StoredMessage message = store.get(seq);
                 String id = message == null ? "" : message.headers().get("Nats-Msg-Id");
@@ -467,7 +468,7 @@ final class StreamInvariants implements ClusterObserver {
                             Invariant.H3,
                             group,
                             List.of(),
-                            mostAdvanced.get(0).server(),
+                            mostUpToDateReplicas.get(0).server(),
                             "message id " + id + " is stored once within " + window / Micros.SECOND + " s",
                             "it is stored at sequences " + previous.seq() + " and " + seq);
                     return;
@@ -502,7 +503,7 @@ final class StreamInvariants implements ClusterObserver {
                 return 0;
             }
             long unpublished = 0;
-            StreamStore store = mostAdvanced.get(0).node().store();
+            StreamStore store = mostUpToDateReplicas.get(0).node().store();
             for (long seq = Math.max(1, store.firstSeq()); seq <= store.lastSeq(); seq++) {
                 StoredMessage message = store.get(seq);
                 boolean isAccountedFor =

@@ -24,7 +24,7 @@ final class GroupChecker {
     private final WaiverTracker waivers;
     private final ElectionChurn churn = new ElectionChurn();
     private final @Nullable MemberObservation[] observations;
-    private final TermVoteTracker termVotes;
+    private final TermVoteChecker termVotes;
     private final MembershipChangeTracker changes;
     private final LogInvariants log;
 
@@ -54,7 +54,7 @@ final class GroupChecker {
         this.reporter = new GroupViolationReporter(group, config, this::severity, sink);
         this.waivers = new WaiverTracker(config);
         this.observations = new MemberObservation[SimCluster.MAX_SERVERS];
-        this.termVotes = new TermVoteTracker(SimCluster.MAX_SERVERS, reporter);
+        this.termVotes = new TermVoteChecker(SimCluster.MAX_SERVERS, reporter);
         this.changes = new MembershipChangeTracker(config, waivers, reporter);
         this.log = new LogInvariants(reporter);
         this.termAtLoss = new long[SimCluster.MAX_SERVERS];
@@ -64,7 +64,7 @@ final class GroupChecker {
 
     /** Records that the server has deleted its state for this group. */
     void onStateDeleted(int server) {
-        retireObservation(server);
+        discardObservation(server);
         termVotes.clear(server);
     }
 
@@ -74,10 +74,10 @@ final class GroupChecker {
         if (loss == StorageLoss.VOTE) {
             possiblyLostVotes |= 1L << server;
         }
-        retireObservation(server);
+        discardObservation(server);
     }
 
-    private void retireObservation(int server) {
+    private void discardObservation(int server) {
         MemberObservation observed = observations[server];
         if (observed != null) {
             termAtLoss[server] = Math.max(termAtLoss[server], termVotes.term(server));
@@ -114,7 +114,7 @@ final class GroupChecker {
         waivers.grant(waiver);
     }
 
-    void setReadTerm(long term, boolean isRead) {
+    void setReportingLeaderRead(long term, boolean isRead) {
         waivers.setStaleLeaderRead(isRead && highestLeaderTerm > term);
     }
 
@@ -316,12 +316,12 @@ final class GroupChecker {
                     "it committed an entry of term " + term);
         }
         boolean allPeersKnown = !isAddingPeer && Long.bitCount(view.peers()) >= view.clusterSize();
-        boolean hasQuorum = isOnQuorum(index, term, before.peers, before.quorum)
-                || isOnQuorum(index, term, allPeersKnown ? view.peers() : allServers(), view.quorumSize());
+        boolean hasQuorum = isStoredOnQuorum(index, term, before.peers, before.quorum)
+                || isStoredOnQuorum(index, term, allPeersKnown ? view.peers() : allServers(), view.quorumSize());
         if (!hasQuorum) {
             long leaving = MembershipChangeTracker.peersBeingRemoved(view, before.changeIndexes);
             waivers.setRemovedPeerCounted(
-                    leaving != 0 && isOnQuorum(index, term, view.peers() | leaving, view.quorumSize()));
+                    leaving != 0 && isStoredOnQuorum(index, term, view.peers() | leaving, view.quorumSize()));
             reporter.report(
                     Invariant.S6,
                     server,
@@ -335,7 +335,7 @@ final class GroupChecker {
         return -1L >>> (Long.SIZE - observations.length);
     }
 
-    private boolean isOnQuorum(long index, long term, long peers, int quorum) {
+    private boolean isStoredOnQuorum(long index, long term, long peers, int quorum) {
         int acksNeeded = quorum;
         for (long remaining = peers; remaining != 0 && acksNeeded > 0; remaining &= remaining - 1) {
             acksNeeded -= mayHaveAcknowledged(Long.numberOfTrailingZeros(remaining), index, term) ? 1 : 0;

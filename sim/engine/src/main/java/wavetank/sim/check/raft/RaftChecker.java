@@ -92,8 +92,8 @@ public final class RaftChecker implements ClusterObserver {
      * Sets whether the violation being reported concerns a read served by the leader of the given term, which may have
      * been replaced.
      */
-    public void setReadTerm(String group, long term, boolean isRead) {
-        checkerFor(group).setReadTerm(term, isRead);
+    public void setReportingLeaderRead(String group, long term, boolean isRead) {
+        checkerFor(group).setReportingLeaderRead(term, isRead);
     }
 
     /** Returns the severity that a violation of the invariant currently has in the group. */

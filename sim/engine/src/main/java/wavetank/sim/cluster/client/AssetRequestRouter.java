@@ -25,7 +25,7 @@ final class AssetRequestRouter {
     private static final List<String> PREFIXES =
             List.of(PULL_PREFIX, RESET_PREFIX, DIRECT_GET_PREFIX, ACK_PREFIX, FLOW_CONTROL_PREFIX, SNAPSHOT_PREFIX);
 
-    private static final int ACK_TOKENS = 9;
+    private static final int ACK_SUBJECT_TOKEN_COUNT = 9;
 
     private final ServerTransport servers;
     private final RandomSource random;
@@ -114,7 +114,7 @@ final class AssetRequestRouter {
     /** Routes {@code $JS.ACK.<stream>.<consumer>.<delivered>.<stream seq>.<consumer seq>.<time>.<pending>}. */
     private boolean routeAck(ClientMessage message) {
         String[] tokens = message.subject().split("\\.", -1);
-        if (tokens.length != ACK_TOKENS) {
+        if (tokens.length != ACK_SUBJECT_TOKEN_COUNT) {
             return false;
         }
         Host leader =

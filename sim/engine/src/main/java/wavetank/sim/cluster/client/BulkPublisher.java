@@ -14,8 +14,8 @@ public final class BulkPublisher implements ResponseListener {
     private final String subject;
     private final long count;
     private final LongFunction<Payload> payloads;
-    private long sent;
-    private long responses;
+    private long sentCount;
+    private long responseCount;
     private Optional<Payload> lastResponse = Optional.empty();
 
     /**
@@ -38,7 +38,7 @@ public final class BulkPublisher implements ResponseListener {
     }
 
     public boolean isDone() {
-        return responses == count;
+        return responseCount == count;
     }
 
     /** Returns the most recent response, which gives the reason if messages were rejected. */
@@ -47,22 +47,22 @@ public final class BulkPublisher implements ResponseListener {
     }
 
     private void sendNext() {
-        if (sent < count) {
-            sent++;
-            client.request(subject, Headers.NONE, payloads.apply(sent), this);
+        if (sentCount < count) {
+            sentCount++;
+            client.request(subject, Headers.NONE, payloads.apply(sentCount), this);
         }
     }
 
     @Override
     public void onResponse(Headers headers, Payload response) {
         lastResponse = Optional.of(response);
-        responses++;
+        responseCount++;
         sendNext();
     }
 
     @Override
     public void onNoResponders() {
-        responses++;
+        responseCount++;
         sendNext();
     }
 }

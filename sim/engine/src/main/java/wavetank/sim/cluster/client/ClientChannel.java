@@ -41,7 +41,7 @@ final class ClientChannel {
         long delay = 0;
         long timeout = Link.INITIAL_RTO;
         for (int attempt = 0;
-                attempt < MAX_ATTEMPTS && random.unit(RandomStream.LOSS, channelId, sentCount, attempt) < loss;
+                attempt < MAX_ATTEMPTS && random.uniformDouble(RandomStream.LOSS, channelId, sentCount, attempt) < loss;
                 attempt++) {
             delay += timeout;
             timeout = Math.min(2 * timeout, Link.MAX_RTO);

@@ -24,7 +24,7 @@ public final class ClientTransport {
      * Used in place of a Raft group id when sampling latency, so that client links and server links get independent
      * random values.
      */
-    private static final int CLIENT_DRAWS = Host.NO_GROUP - 1;
+    private static final int CLIENT_LATENCY_KEY = Host.NO_GROUP - 1;
 
     private final EventLoop loop;
     private final RandomSource random;
@@ -156,7 +156,7 @@ public final class ClientTransport {
 
     /** Returns the arrival time of a message of this size that is sent now. */
     private long arrivalTime(SimClient client, boolean toServer, int bytes) {
-        long delay = latency.sample(random.bits(RandomStream.LATENCY, CLIENT_DRAWS, client.id(), now()));
+        long delay = latency.sample(random.bits(RandomStream.LATENCY, CLIENT_LATENCY_KEY, client.id(), now()));
         return client.channel(toServer).arrivalTime(now(), delay, bytes, links.impairment());
     }
 }

@@ -36,9 +36,9 @@ public final class ConnectionRegistry implements ServerSockets {
     private long totalConnections;
 
     /** Traffic of closed connections, by account. */
-    private final SortedMap<String, DataStats> closedIn = new TreeMap<>();
+    private final SortedMap<String, DataStats> receivedFromClosed = new TreeMap<>();
 
-    private final SortedMap<String, DataStats> closedOut = new TreeMap<>();
+    private final SortedMap<String, DataStats> sentToClosed = new TreeMap<>();
 
     ConnectionRegistry(
             EventLoop loop,
@@ -76,8 +76,8 @@ public final class ConnectionRegistry implements ServerSockets {
         if (closed.size() > MAX_CLOSED_CLIENTS) {
             closed.remove();
         }
-        closedIn.merge(client.account(), client.traffic().in(), DataStats::plus);
-        closedOut.merge(client.account(), client.traffic().out(), DataStats::plus);
+        receivedFromClosed.merge(client.account(), client.traffic().in(), DataStats::plus);
+        sentToClosed.merge(client.account(), client.traffic().out(), DataStats::plus);
         return true;
     }
 
@@ -104,22 +104,22 @@ public final class ConnectionRegistry implements ServerSockets {
 
     @Override
     public DataStats receivedFromClosedClients() {
-        return sum(closedIn);
+        return sum(receivedFromClosed);
     }
 
     @Override
     public DataStats receivedFromClosedClients(String account) {
-        return closedIn.getOrDefault(account, DataStats.NONE);
+        return receivedFromClosed.getOrDefault(account, DataStats.NONE);
     }
 
     @Override
     public DataStats sentToClosedClients() {
-        return sum(closedOut);
+        return sum(sentToClosed);
     }
 
     @Override
     public DataStats sentToClosedClients(String account) {
-        return closedOut.getOrDefault(account, DataStats.NONE);
+        return sentToClosed.getOrDefault(account, DataStats.NONE);
     }
 
     private static DataStats sum(SortedMap<String, DataStats> accounts) {

@@ -117,7 +117,7 @@ public final class InterestTable {
     }
 
     private void propagate(int other, Interest interest, boolean subscribed) {
-        RemoteInterest remote = new RemoteInterest(self, servers.connection(self, other), interest);
+        RemoteInterest remote = new RemoteInterest(self, servers.connectionNumber(self, other), interest);
         servers.sendInterestUpdate(self, other, () -> tables.get(other).onRemoteInterest(remote, subscribed));
     }
 

@@ -134,9 +134,10 @@ final class MessageTrace implements PublishTrace {
         if (--pendingStages == 0 && process != null) {
             RoutedMessage message = traced.message();
             int size = message.headerBlock().length + message.body().length;
-            MessageTraceEvent report =
+            MessageTraceEvent traceEvent =
                     new MessageTraceEvent(process.nextServerInfo(), traced.headers(), size, hops, steps);
-            router.publish(server.index(), traced.account(), traced.destination(), Headers.NONE, report.toPayload());
+            router.publish(
+                    server.index(), traced.account(), traced.destination(), Headers.NONE, traceEvent.toPayload());
         }
     }
 }

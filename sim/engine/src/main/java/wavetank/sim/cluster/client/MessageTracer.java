@@ -88,7 +88,7 @@ final class MessageTracer {
         boolean hasStream = (streamLeaders(trace) & 1L << trace.server()) != 0;
         if (hasStream) {
             trace.awaitStream();
-            PublishRequest publish = traced.toPublish(trace);
+            PublishRequest publish = traced.toPublishRequest(trace);
             servers.sendToServer(
                     trace.server(),
                     trace.server(),

@@ -24,14 +24,14 @@ final class ResponseMappings {
         return inbox.client() + " " + inbox.request() + " " + inbox.subject();
     }
 
-    private static boolean isImported(Inbox inbox) {
+    private static boolean usesServiceImport(Inbox inbox) {
         AuditedRequest call = inbox.audit();
         return call != null && !call.client().account().equals(AccountConfig.SYSTEM_ACCOUNT);
     }
 
     /** Adds the mapping for a request. */
     void add(Inbox inbox) {
-        if (isImported(inbox)) {
+        if (usesServiceImport(inbox)) {
             mappings.add(key(inbox));
             if (mappings.size() > MAX_MAPPINGS) {
                 mappings.remove(mappings.iterator().next());
@@ -41,6 +41,6 @@ final class ResponseMappings {
 
     /** Returns whether a response may be delivered to the inbox, and removes the inbox's mapping if there is one. */
     boolean consume(Inbox inbox) {
-        return !isImported(inbox) || mappings.remove(key(inbox));
+        return !usesServiceImport(inbox) || mappings.remove(key(inbox));
     }
 }

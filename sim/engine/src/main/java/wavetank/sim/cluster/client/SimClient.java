@@ -19,7 +19,7 @@ import wavetank.sim.wire.HeaderBlock;
 
 /** A simulated client connection to one server, authenticated as one user. */
 public final class SimClient {
-    private static final int INBOX_CHARACTERS = 22;
+    private static final int INBOX_ID_LENGTH = 22;
     private static final String CLIENT_CLOSED = "Client Closed";
     private static final int FIRST_PORT = 40_000;
     private static final int PORT_COUNT = 20_000;
@@ -167,7 +167,7 @@ public final class SimClient {
         if (protocolClient != null) {
             return protocolClient.describeSubscriptions();
         }
-        String inbox = "_INBOX." + NameHash.digest("inbox " + id).substring(0, INBOX_CHARACTERS);
+        String inbox = "_INBOX." + NameHash.digest("inbox " + id).substring(0, INBOX_ID_LENGTH);
         List<ServerSockets.Subscription> subscriptions = new ArrayList<>();
         for (int i = 0; i < pendingRequests.size(); i++) {
             String subject = pendingRequests.size() == 1 ? inbox + ".*" : inbox + "." + i;

@@ -120,16 +120,16 @@ public final class SubjectRouter {
     public boolean hasExactInterest(int from, Outbox.Interest interest) {
         return interestTable(from).hasExactInterest(interest)
                 || (interest.queue().isEmpty()
-                        && reachable(from, streams.exactlyMatchingServers(interest.account(), interest.subject()))
+                        && filterReachable(from, streams.exactlyMatchingServers(interest.account(), interest.subject()))
                                 != 0);
     }
 
     /** Returns the bit set of reachable servers on which a stream leader subscribes to the subject. */
     long streamLeaders(int from, String account, String subject) {
-        return reachable(from, streams.matchingServers(account, subject));
+        return filterReachable(from, streams.matchingServers(account, subject));
     }
 
-    private long reachable(int from, long candidates) {
+    private long filterReachable(int from, long candidates) {
         long reachable = 0;
         for (long remaining = candidates; remaining != 0; remaining &= remaining - 1) {
             if (servers.isReachable(from, Long.numberOfTrailingZeros(remaining))) {

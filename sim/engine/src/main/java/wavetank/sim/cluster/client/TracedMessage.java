@@ -77,7 +77,7 @@ record TracedMessage(String account, RoutedMessage message, Headers headers, Inb
     }
 
     /** Returns the message as a stream receives it. Tracing is disabled in the stored copy. */
-    PublishRequest toPublish(PublishTrace trace) {
+    PublishRequest toPublishRequest(PublishTrace trace) {
         Headers storedHeaders = isTraceOnly() ? headers : headers.withReplaced(DESTINATION_HEADER, DISABLED);
         return new PublishRequest(subject(), storedHeaders, Payload.of(message.body()), reply, trace);
     }

@@ -29,7 +29,7 @@ public abstract class Host {
     private boolean overloaded;
     private @Nullable JetStreamServer process;
     private int incarnation;
-    private int memberCount;
+    private int raftNodeCount;
 
     protected Host(int index, String name, String cluster, WallClock clock) {
         this.index = index;
@@ -87,17 +87,17 @@ public abstract class Host {
         return clock;
     }
 
-    public void memberStarted() {
-        memberCount++;
+    public void onRaftNodeStarted() {
+        raftNodeCount++;
     }
 
-    public void memberStopped() {
-        memberCount--;
+    public void onRaftNodeStopped() {
+        raftNodeCount--;
     }
 
     /** Returns the number of running Raft nodes. */
-    public int memberCount() {
-        return memberCount;
+    public int raftNodeCount() {
+        return raftNodeCount;
     }
 
     /** Returns whether every disk write is synced immediately. */

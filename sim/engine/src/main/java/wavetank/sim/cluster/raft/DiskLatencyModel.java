@@ -79,7 +79,7 @@ public final class DiskLatencyModel {
      * Queues an operation of the given duration on the member's disk. A slow disk batches waiting writes, so an
      * operation waits for at most the one in progress.
      */
-    void occupy(GroupMember member, long now, long duration) {
+    void enqueueOperation(GroupMember member, long now, long duration) {
         long idleAt = Math.max(now, member.diskReadyAt);
         long startAt = slowdowns[member.peer()] == null ? idleAt : Math.min(idleAt, now + duration);
         member.diskReadyAt = Math.max(idleAt, startAt + duration);

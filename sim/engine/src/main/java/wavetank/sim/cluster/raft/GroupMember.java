@@ -109,7 +109,7 @@ public final class GroupMember extends HostedNode implements RaftMember {
     }
 
     /** Returns whether the member handles messages and timers. */
-    boolean canAct() {
+    boolean canHandleEvents() {
         return running && !server.isPaused();
     }
 
@@ -312,7 +312,7 @@ public final class GroupMember extends HostedNode implements RaftMember {
         if (!stopped) {
             effects.setMember(this);
             node.applied(now, index, effects);
-            group.shareLog(node.storage(), index);
+            group.shareLogPages(node.storage(), index);
         }
     }
 
@@ -412,7 +412,7 @@ public final class GroupMember extends HostedNode implements RaftMember {
     @Override
     public MembershipResult proposeRemovePeer(int peer, long online) {
         RaftNode node = prepareNodeForCall();
-        node.setOnline(online);
+        node.setOnlinePeers(online);
         return node.proposeRemovePeer(now(), peer, effects());
     }
 

@@ -89,11 +89,11 @@ public final class ImpairedLinkSender {
 
     private boolean isLost(Link link, long sendNumber, long attempt) {
         double loss = link.impairment().loss();
-        return loss > 0 && draw(link, sendNumber, attempt * (DRAW_LATENCY + 1) + DRAW_LOSS) < loss;
+        return loss > 0 && randomFraction(link, sendNumber, attempt * (DRAW_LATENCY + 1) + DRAW_LOSS) < loss;
     }
 
-    private double draw(Link link, long sendNumber, long purpose) {
-        return random.unit(RandomStream.LOSS, link.number(), sendNumber, purpose);
+    private double randomFraction(Link link, long sendNumber, long purpose) {
+        return random.uniformDouble(RandomStream.LOSS, link.number(), sendNumber, purpose);
     }
 
     /**
@@ -137,8 +137,8 @@ public final class ImpairedLinkSender {
         if (isLost(link, sendNumber, 0) || !link.hasRoom(departure)) {
             return false;
         }
-        m.time += link.transmit(departure, m.encodedSize()) - departure;
-        if (draw(link, sendNumber, DRAW_REORDER) < impairment.reorder()) {
+        m.time += link.reserveBandwidth(departure, m.encodedSize()) - departure;
+        if (randomFraction(link, sendNumber, DRAW_REORDER) < impairment.reorder()) {
             m.time += link.latency().sample(random.bits(RandomStream.LOSS, link.number(), sendNumber, DRAW_LATENCY));
         }
         loop.schedule(m);
@@ -150,7 +150,7 @@ public final class ImpairedLinkSender {
     InFlightMessage duplicateOrNull(InFlightMessage m) {
         Link link = m.channel.link;
         double probability = link.impairment().duplicate();
-        if (probability == 0 || draw(link, link.nextSendNumber(), DRAW_DUPLICATE) >= probability) {
+        if (probability == 0 || randomFraction(link, link.nextSendNumber(), DRAW_DUPLICATE) >= probability) {
             return null;
         }
         InFlightMessage copy = pool.acquire();

@@ -294,7 +294,7 @@ public final class MultiRaftRuntime implements EventLoop.Handler {
         assert group.member(server.index()) == null : member + " is already running";
         quiescence.unquiesce(group);
         group.setMember(server.index(), member);
-        server.memberStarted();
+        server.onRaftNodeStarted();
         effects.setMember(member);
         member.node().start(now(), effects);
         return member;
@@ -304,7 +304,7 @@ public final class MultiRaftRuntime implements EventLoop.Handler {
         SimGroup group = member.simGroup();
         if (group.member(member.peer()) == member) {
             group.setMember(member.peer(), null);
-            member.server().memberStopped();
+            member.server().onRaftNodeStopped();
         }
     }
 
@@ -328,7 +328,7 @@ public final class MultiRaftRuntime implements EventLoop.Handler {
             m.channel.group.inFlight--;
             deliver(member, m);
         } else {
-            onObstructedArrival(m);
+            onArrivalSlowPath(m);
         }
     }
 
@@ -336,7 +336,7 @@ public final class MultiRaftRuntime implements EventLoop.Handler {
      * Handles a message that cannot be delivered immediately, because the receiver is absent or not ready, or the link
      * is cut or closed.
      */
-    private void onObstructedArrival(InFlightMessage m) {
+    private void onArrivalSlowPath(InFlightMessage m) {
         GroupMember member = m.channel.receiver;
         if (member == null || m.isConnectionClosed()) {
             drop(m);
@@ -408,13 +408,13 @@ public final class MultiRaftRuntime implements EventLoop.Handler {
             member.processPendingWork(effects);
             rescheduleTimer(member);
         } else if (member.node().isDueBefore(member.simGroup().wakeAt)) {
-            scheduleTimerBy(member.simGroup(), member.node().deadline());
+            scheduleTimerNoLaterThan(member.simGroup(), member.node().deadline());
         }
     }
 
     private void rescheduleTimer(GroupMember member) {
-        if (member.mayWakeBefore(member.simGroup().wakeAt) && member.canAct()) {
-            scheduleTimerBy(member.simGroup(), member.wakeAt());
+        if (member.mayWakeBefore(member.simGroup().wakeAt) && member.canHandleEvents()) {
+            scheduleTimerNoLaterThan(member.simGroup(), member.wakeAt());
         }
     }
 
@@ -432,11 +432,11 @@ public final class MultiRaftRuntime implements EventLoop.Handler {
         }
         for (int slot = 0; slot < group.slotCount(); slot++) {
             GroupMember member = group.memberAt(slot);
-            if (member != null && member.canAct() && member.wakeAt() <= now()) {
+            if (member != null && member.canHandleEvents() && member.wakeAt() <= now()) {
                 tick(member);
             }
         }
-        scheduleTimerBy(group, group.earliestDeadline());
+        scheduleTimerNoLaterThan(group, group.earliestDeadline());
     }
 
     private void tick(GroupMember member) {
@@ -449,7 +449,7 @@ public final class MultiRaftRuntime implements EventLoop.Handler {
         }
     }
 
-    private void scheduleTimerBy(SimGroup group, long deadline) {
+    private void scheduleTimerNoLaterThan(SimGroup group, long deadline) {
         if (deadline < group.wakeAt) {
             scheduleTimerAsOf(now(), group, Math.max(deadline, now()));
         }

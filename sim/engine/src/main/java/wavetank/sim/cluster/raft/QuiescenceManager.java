@@ -104,7 +104,7 @@ public final class QuiescenceManager {
                 maxInbound = Math.max(maxInbound, link(member, leader).latency().max());
             }
         }
-        group.quiescedRoundTrip = maxOutbound + maxInbound;
+        group.maxHeartbeatRoundTrip = maxOutbound + maxInbound;
         return Quiescence.canQuiesceLeader(leader.node(), loop.now(), group.runningServers(), maxOutbound + maxInbound)
                 && areFollowersInSync(group, leader, maxOutbound);
     }
@@ -153,7 +153,7 @@ public final class QuiescenceManager {
         }
         long heartbeatAt = lastHeartbeatSentAt(group);
         long delivered = messagesSinceQuiesced(group, leader, heartbeatAt);
-        skippedEvents += skippedHeartbeats(group, heartbeatAt) + delivered;
+        skippedEvents += skippedHeartbeatCount(group, heartbeatAt) + delivered;
         skippedMessages += delivered;
         group.unquiesce(links);
         quiescedCount--;
@@ -233,9 +233,9 @@ public final class QuiescenceManager {
     long lastResponseReceivedAt(SimGroup group, int leader, int follower) {
         long heartbeatAt = lastHeartbeatSentAt(group);
         long receivedAt = arrivalTime(group, leader, follower, heartbeatAt);
-        long respondedAt = arrivalTime(group, follower, leader, receivedAt);
-        return loop.isPast(respondedAt, receivedAt, group.id)
-                ? respondedAt
+        long responseArrival = arrivalTime(group, follower, leader, receivedAt);
+        return loop.isPast(responseArrival, receivedAt, group.id)
+                ? responseArrival
                 : arrivalTime(
                         group, follower, leader, arrivalTime(group, leader, follower, heartbeatAt - heartbeatInterval));
     }
@@ -284,7 +284,7 @@ public final class QuiescenceManager {
             if (leader != null) {
                 long heartbeatAt = lastHeartbeatSentAt(group);
                 sum += messagesSinceQuiesced(group, leader, heartbeatAt)
-                        + (includeTimers ? skippedHeartbeats(group, heartbeatAt) : 0);
+                        + (includeTimers ? skippedHeartbeatCount(group, heartbeatAt) : 0);
             }
         }
         return sum;
@@ -293,15 +293,15 @@ public final class QuiescenceManager {
     /**
      * Returns the number of skipped heartbeat timers. The timer that quiesced the group did fire and is not counted.
      */
-    private long skippedHeartbeats(SimGroup group, long heartbeatAt) {
+    private long skippedHeartbeatCount(SimGroup group, long heartbeatAt) {
         return (heartbeatAt - group.quiescedAt) / heartbeatInterval;
     }
 
     /** Returns the number of messages that would have arrived since the group was quiesced. */
     private long messagesSinceQuiesced(SimGroup group, GroupMember leader, long heartbeatAt) {
         long messagesPerRound = 2L * (group.runningCount() - 1);
-        boolean roundComplete = loop.now() - heartbeatAt > group.quiescedRoundTrip;
-        return skippedHeartbeats(group, heartbeatAt) * messagesPerRound
+        boolean roundComplete = loop.now() - heartbeatAt > group.maxHeartbeatRoundTrip;
+        return skippedHeartbeatCount(group, heartbeatAt) * messagesPerRound
                 + (roundComplete ? messagesPerRound : messagesArrivedInRound(group, leader, heartbeatAt));
     }
 

@@ -206,7 +206,7 @@ final class RaftEffectHandler implements RaftEffects {
         if (member.syncsWrites()) {
             syncOncePerStep();
         } else {
-            disk.occupy(member, loop.now(), disk.writeTime(member));
+            disk.enqueueOperation(member, loop.now(), disk.writeTime(member));
         }
     }
 
@@ -229,7 +229,7 @@ final class RaftEffectHandler implements RaftEffects {
     }
 
     private void sync() {
-        disk.occupy(member, loop.now(), disk.syncTime(member));
+        disk.enqueueOperation(member, loop.now(), disk.syncTime(member));
     }
 
     // ---- notifications for the state machine

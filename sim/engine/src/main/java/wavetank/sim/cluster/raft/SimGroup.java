@@ -60,7 +60,7 @@ public final class SimGroup {
     long quiescedAt;
 
     /** Upper bound in µs on the time from sending a heartbeat until the leader has received all responses. */
-    long quiescedRoundTrip;
+    long maxHeartbeatRoundTrip;
 
     /** Running hash of the group's state changes. Heartbeats do not affect it. */
     public long digest;
@@ -68,7 +68,7 @@ public final class SimGroup {
     SimGroup(int id, String name, RandomSource random) {
         this.id = id;
         this.name = name;
-        this.latencyStream = random.streamKey(RandomStream.LATENCY, id);
+        this.latencyStream = random.partialHash(RandomStream.LATENCY, id);
     }
 
     // ---- members
@@ -150,7 +150,7 @@ public final class SimGroup {
     }
 
     /** See {@link RaftStorage#sharePages}. */
-    void shareLog(RaftStorage storage, long applied) {
+    void shareLogPages(RaftStorage storage, long applied) {
         storage.sharePages(applied, storages);
     }
 
@@ -176,7 +176,7 @@ public final class SimGroup {
 
     /** Returns the random stream for this group's message delays on the link. */
     long latencyStream(Link link) {
-        return RandomSource.streamKey(latencyStream, link.number());
+        return RandomSource.partialHash(latencyStream, link.number());
     }
 
     /** Creates the missing channels. */
@@ -255,7 +255,7 @@ public final class SimGroup {
     long earliestDeadline() {
         long earliest = NEVER;
         for (GroupMember member : members) {
-            if (member != null && member.canAct()) {
+            if (member != null && member.canHandleEvents()) {
                 earliest = Math.min(earliest, member.wakeAt());
             }
         }

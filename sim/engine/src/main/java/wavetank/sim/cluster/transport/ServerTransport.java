@@ -65,13 +65,13 @@ public final class ServerTransport {
     }
 
     /** Returns the number of the current connection from one server to another. */
-    public int connection(int from, int to) {
+    public int connectionNumber(int from, int to) {
         return links.link(from, to).connectionNumber();
     }
 
     /** Returns whether this connection from {@code remote} to {@code local} is still open. */
     public boolean isConnectionOpen(int local, int remote, int connection) {
-        return links.isConnected(local, remote) && connection(remote, local) == connection;
+        return links.isConnected(local, remote) && connectionNumber(remote, local) == connection;
     }
 
     /** Returns the servers reachable from {@code from} whose process matches the predicate, in topology order. */

@@ -85,7 +85,7 @@ public record CliFlag(
     /**
      * Returns the value shown in the help: the placeholder, else the first default, else the flag's name in uppercase.
      */
-    String displayValue() {
+    String displayPlaceholder() {
         if (!placeholder.isEmpty()) {
             return placeholder;
         }

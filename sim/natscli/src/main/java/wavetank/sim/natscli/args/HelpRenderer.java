@@ -156,7 +156,7 @@ final class HelpRenderer<A> {
                 .append(flag.type() == ValueType.NEGATABLE_BOOL ? "[no-]" : "")
                 .append(flag.name());
         if (!flag.type().isBool()) {
-            out.append('=').append(flag.displayValue());
+            out.append('=').append(flag.displayPlaceholder());
         }
         return out.append(flag.repeatable() ? " ..." : "").toString();
     }

@@ -116,7 +116,7 @@ final class ScannedCommandLine<A> {
 
     private boolean consumeFlag() {
         ArgToken token = tokens.next();
-        boolean inverted = false;
+        boolean negated = false;
         CliFlag flag = token.type() == ArgTokenizer.Type.LONG
                 ? findByName(token.value())
                 : findByShortName(token.value().codePointAt(0));
@@ -126,7 +126,7 @@ final class ScannedCommandLine<A> {
             CliFlag positive = findByName(token.value().substring("no-".length()));
             if (positive != null && positive.type() == ValueType.NEGATABLE_BOOL) {
                 flag = positive;
-                inverted = true;
+                negated = true;
             }
         }
         if (flag == null && command().ignoresUnknownFlags()) {
@@ -138,7 +138,7 @@ final class ScannedCommandLine<A> {
             return false;
         }
         if (flag.type().isBool()) {
-            flags.add(new Match<>(flag, inverted ? "false" : "true"));
+            flags.add(new Match<>(flag, negated ? "false" : "true"));
             return true;
         }
         if (tokens.peek().type() != ArgTokenizer.Type.WORD) {

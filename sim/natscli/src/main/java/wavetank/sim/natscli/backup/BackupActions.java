@@ -63,21 +63,21 @@ final class BackupActions {
         if (stream.storage() == Storage.MEMORY) {
             throw CommandException.of(MEMORY_STREAM_ERROR);
         }
-        BackupDownload transfer = new BackupDownload(session);
-        BackupMetadata metadata = transfer.start(session.jetStream(), stream.name(), options);
+        BackupDownload download = new BackupDownload(session);
+        BackupMetadata metadata = download.start(session.jetStream(), stream.name(), options);
         Instant start = session.now();
         boolean progress = session.args().isTrue("progress");
         session.print(
                 BackupReport.renderStart(stream.name(), metadata.state().bytes(), progress, options.checkMessages()));
         boolean complete;
         try {
-            complete = transfer.awaitCompletion();
+            complete = download.awaitCompletion();
         } finally {
-            directory.writeArchive(transfer.archive());
+            directory.writeArchive(download.archive());
         }
         directory.writeMetadata(metadata);
         long nanos = Duration.between(start, session.now()).toNanos();
-        long uncompressedBytes = BackupArchive.uncompressedSize(transfer.archive());
+        long uncompressedBytes = BackupArchive.uncompressedSize(download.archive());
         if (progress) {
             ProgressBar.printFinalFrame(
                     session, Math.max(uncompressedBytes, metadata.state().bytes()), nanos, Humanize::bytes);
@@ -86,12 +86,12 @@ final class BackupActions {
         if (!complete) {
             throw CommandException.of("backup timed out after receiving no data for a long period");
         }
-        session.printLine(formatSummary(stream.name(), transfer, uncompressedBytes, nanos));
+        session.printLine(formatSummary(stream.name(), download, uncompressedBytes, nanos));
     }
 
-    private static String formatSummary(String stream, BackupDownload transfer, long uncompressedBytes, long nanos) {
-        return "Received " + Humanize.bytes(transfer.archive().length) + " compressed data in "
-                + Humanize.commas(transfer.chunks()) + " chunks for stream \"" + stream + "\" in "
+    private static String formatSummary(String stream, BackupDownload download, long uncompressedBytes, long nanos) {
+        return "Received " + Humanize.bytes(download.archive().length) + " compressed data in "
+                + Humanize.commas(download.chunks()) + " chunks for stream \"" + stream + "\" in "
                 + ProgressBar.formatRounded(nanos, NANOS_PER_MILLI) + ", " + Humanize.bytes(uncompressedBytes)
                 + " uncompressed ";
     }

@@ -35,15 +35,15 @@ final class RestoreActions {
 
     private static void restore(CliSession session, JsmClient api, String path) throws CommandException {
         BackupDirectory directory = new BackupDirectory(session.files(), path);
-        BackupMetadata backup = withContext(RESTORE_FAILED, directory::readMetadata);
+        BackupMetadata backup = runWithErrorContext(RESTORE_FAILED, directory::readMetadata);
         String name = backup.config().name();
-        if (withContext("Could not check if the stream already exist", () -> streamExists(api, name))) {
+        if (runWithErrorContext("Could not check if the stream already exist", () -> streamExists(api, name))) {
             throw CommandException.of("Stream \"" + name + "\" already exist");
         }
         BackupMetadata toRestore = backup.withConfig(restoredConfig(session, backup.config()));
         session.print("Starting restore of Stream \"" + name + "\" from file \"" + path + "\"\n\n");
         Instant start = session.now();
-        int chunks = withContext(RESTORE_FAILED, () -> upload(session, api, directory, toRestore));
+        int chunks = runWithErrorContext(RESTORE_FAILED, () -> upload(session, api, directory, toRestore));
         long nanos = Duration.between(start, session.now()).toNanos();
         if (session.args().isTrue("progress")) {
             ProgressBar.printFinalFrame(
@@ -51,7 +51,7 @@ final class RestoreActions {
         }
         session.print(
                 "\nRestored stream \"" + name + "\" in " + ProgressBar.formatRounded(nanos, NANOS_PER_SECOND) + "\n\n");
-        printStreamInfo(session, withContext("could not request Stream info", () -> api.streamInfo(name)));
+        printStreamInfo(session, runWithErrorContext("could not request Stream info", () -> api.streamInfo(name)));
     }
 
     /** A step that may fail. */
@@ -60,7 +60,7 @@ final class RestoreActions {
         T run() throws CommandException;
     }
 
-    private static <T> T withContext(String context, Step<T> step) throws CommandException {
+    private static <T> T runWithErrorContext(String context, Step<T> step) throws CommandException {
         try {
             return step.run();
         } catch (CommandException e) {
@@ -73,7 +73,7 @@ final class RestoreActions {
             api.streamInfo(stream);
             return true;
         } catch (CommandException e) {
-            if (e.message().equals(NatsGoClient.NO_STREAM.toString())) {
+            if (e.message().equals(NatsGoClient.STREAM_NOT_FOUND_ERROR.toString())) {
                 return false;
             }
             throw e;
@@ -121,7 +121,7 @@ final class RestoreActions {
         List<String> existingStreams = api.streamNames("");
         List<String> streams = listDirectory(files, directory);
         for (String stream : streams) {
-            validateEntry(files, directory, stream, existingStreams);
+            validateStreamDirectory(files, directory, stream, existingStreams);
         }
         session.print("Restoring backup of all " + streams.size() + " streams in directory \"" + directory + "\"\n\n");
         for (String stream : streams) {
@@ -138,7 +138,7 @@ final class RestoreActions {
         }
     }
 
-    private static void validateEntry(
+    private static void validateStreamDirectory(
             CliFileSystem files, String directory, String stream, List<String> existingStreams)
             throws CommandException {
         String path = BackupDirectory.resolve(directory, stream);

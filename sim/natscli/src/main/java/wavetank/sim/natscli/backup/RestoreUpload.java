@@ -77,7 +77,7 @@ final class RestoreUpload {
 
     private void log(String text) {
         if (!session.args().isTrue("progress")) {
-            session.logConnected(text);
+            session.logWhileConnected(text);
         }
     }
 }

@@ -107,17 +107,18 @@ final class AssetChecks {
         if (lagThreshold > 0) {
             long lagging =
                     replicas.stream().filter(peer -> peer.lag() > lagThreshold).count();
-            reportCount(result, lagging, " replicas lagged", "replicas are current");
+            reportUnhealthyCount(result, lagging, " replicas lagged", "replicas are current");
         }
         if (maxInactiveSeconds > 0) {
             long inactive = replicas.stream()
                     .filter(peer -> CheckRunner.toSeconds(peer.activeNanos()) > maxInactiveSeconds)
                     .count();
-            reportCount(result, inactive, " replicas inactive", "replicas are active");
+            reportUnhealthyCount(result, inactive, " replicas inactive", "replicas are active");
         }
     }
 
-    private static void reportCount(CheckResult result, long unhealthy, String criticalSuffix, String okMessage) {
+    private static void reportUnhealthyCount(
+            CheckResult result, long unhealthy, String criticalSuffix, String okMessage) {
         if (unhealthy > 0) {
             result.critical(unhealthy + criticalSuffix);
         } else {
@@ -131,7 +132,7 @@ final class AssetChecks {
         if (warning <= 0 && critical <= 0) {
             return;
         }
-        result.metric("messages", messages, warning, critical, "", "Messages stored in the stream");
+        result.addMetric("messages", messages, warning, critical, "", "Messages stored in the stream");
         String text = messages + " messages";
         if (critical > 0 && messages <= critical) {
             result.critical(text);
@@ -149,7 +150,7 @@ final class AssetChecks {
         if (warning <= 0 && critical <= 0) {
             return;
         }
-        result.metric("subjects", subjects, warning, critical, "", "Number of subjects stored in the stream");
+        result.addMetric("subjects", subjects, warning, critical, "", "Number of subjects stored in the stream");
         boolean upperBound = warning < critical;
         if (upperBound ? subjects >= critical : subjects <= critical) {
             result.critical(subjects + " subjects");
@@ -166,7 +167,7 @@ final class AssetChecks {
         long min = CheckRunner.threshold(args, metadata, "min-sources");
         long max = CheckRunner.threshold(args, metadata, "max-sources");
         String countText = sources.size() + " sources";
-        result.metric("sources", sources.size(), min, max, "", "Number of sources being consumed by this stream");
+        result.addMetric("sources", sources.size(), min, max, "", "Number of sources being consumed by this stream");
         if ((min > 0 && sources.size() < min) || (max > 0 && sources.size() > max)) {
             result.critical(countText);
         } else {
@@ -182,14 +183,14 @@ final class AssetChecks {
                     .filter(source ->
                             maxInactiveSeconds > 0 && CheckRunner.toSeconds(source.activeNanos()) >= maxInactiveSeconds)
                     .count();
-            result.metric(
+            result.addMetric(
                     "sources_lagged",
                     lagging,
                     "",
                     "Number of sources that are behind more than the configured threshold");
-            result.metric("sources_inactive", inactive, "", "Number of sources that are inactive");
-            reportCount(result, lagging, " sources are lagged", countText + " current");
-            reportCount(result, inactive, " sources are inactive", countText + " active");
+            result.addMetric("sources_inactive", inactive, "", "Number of sources that are inactive");
+            reportUnhealthyCount(result, lagging, " sources are lagged", countText + " current");
+            reportUnhealthyCount(result, inactive, " sources are inactive", countText + " active");
         }
     }
 
@@ -206,8 +207,9 @@ final class AssetChecks {
             return;
         }
         double inactiveSeconds = CheckRunner.toSeconds(mirror.activeNanos());
-        result.metric("lag", mirror.lag(), 0, lagThreshold, "", "Number of operations this peer is behind its origin");
-        result.metric(
+        result.addMetric(
+                "lag", mirror.lag(), 0, lagThreshold, "", "Number of operations this peer is behind its origin");
+        result.addMetric(
                 "active",
                 inactiveSeconds,
                 0,
@@ -236,36 +238,36 @@ final class AssetChecks {
         List<ReplicaHealth> states = streams.stream()
                 .flatMap(stream -> classifyStream(stream, lagThreshold, maxInactiveSeconds).stream())
                 .toList();
-        result.metric(
+        result.addMetric(
                 "replicas_ok",
                 Collections.frequency(states, ReplicaHealth.HEALTHY),
                 "",
                 "Streams with healthy cluster state");
-        result.metric(
+        result.addMetric(
                 "replicas_no_leader",
                 Collections.frequency(states, ReplicaHealth.LEADERLESS),
                 "",
                 "Streams with no leader elected");
-        result.metric(
+        result.addMetric(
                 "replicas_missing_replicas",
                 Collections.frequency(states, ReplicaHealth.INCOMPLETE),
                 "",
                 "Streams where there are fewer known replicas than configured");
-        result.metric(
+        result.addMetric(
                 "replicas_lagged",
                 Collections.frequency(states, ReplicaHealth.LAGGED),
                 0,
                 lagThreshold,
                 "",
                 "Streams with > " + lagThreshold + " lagged replicas");
-        result.metric(
+        result.addMetric(
                 "replicas_not_seen",
                 Collections.frequency(states, ReplicaHealth.INACTIVE),
                 0,
                 maxInactiveSeconds,
                 "s",
                 "Streams with replicas seen > " + CheckRunner.formatSeconds(maxInactiveSeconds) + " ago");
-        result.metric(
+        result.addMetric(
                 "replicas_fail",
                 Collections.frequency(states, ReplicaHealth.FAILED),
                 "",
@@ -336,23 +338,23 @@ final class AssetChecks {
             long redeliveredThreshold = CheckRunner.threshold(args, metadata, "redelivery-critical");
             double maxDeliveryAgeSeconds = CheckRunner.thresholdSeconds(args, metadata, "last-delivery-critical");
             double maxAckAgeSeconds = CheckRunner.thresholdSeconds(args, metadata, "last-ack-critical");
-            result.metric(
+            result.addMetric(
                     "ack_pending",
                     info.numAckPending(),
                     0,
                     ackPendingThreshold,
                     "",
                     "The number of messages waiting to be Acknowledged");
-            result.metric(
+            result.addMetric(
                     "pull_waiting", info.numWaiting(), 0, waitingThreshold, "", "The number of waiting Pull requests");
-            result.metric(
+            result.addMetric(
                     "pending",
                     info.numPending(),
                     0,
                     unprocessedThreshold,
                     "",
                     "The number of messages that have not yet been consumed");
-            result.metric(
+            result.addMetric(
                     "redelivered",
                     info.numRedelivered(),
                     0,
@@ -391,7 +393,7 @@ final class AssetChecks {
         if (!ApiTime.isZero(lastActive)) {
             double seconds =
                     CheckRunner.toSeconds(Duration.between(lastActive, now).toNanos());
-            result.metric(metric, seconds, 0, critical, "s", "Seconds since the last message was " + verb);
+            result.addMetric(metric, seconds, 0, critical, "s", "Seconds since the last message was " + verb);
         }
     }
 
@@ -441,8 +443,8 @@ final class AssetChecks {
             double age = Math.round(Duration.between(time, session.now()).toNanos() / 1e6) / 1e3;
             double warning = CheckRunner.flagSeconds(args, "age-warn");
             double critical = CheckRunner.flagSeconds(args, "age-critical");
-            result.metric("age", age, warning, critical, "s", "The age of the message");
-            result.metric("size", message.data().size(), "B", "The size of the message");
+            result.addMetric("age", age, warning, critical, "s", "The age of the message");
+            result.addMetric("size", message.data().size(), "B", "The size of the message");
             if (critical > 0 && age > critical) {
                 result.critical(CheckRunner.formatSeconds(age) + " old");
             } else if (warning > 0 && age > warning) {

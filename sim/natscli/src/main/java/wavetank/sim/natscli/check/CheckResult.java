@@ -21,9 +21,9 @@ final class CheckResult {
 
     private final String suite;
     private final String name;
-    private final List<String> oks = new ArrayList<>();
-    private final List<String> warnings = new ArrayList<>();
-    private final List<String> criticals = new ArrayList<>();
+    private final List<String> okMessages = new ArrayList<>();
+    private final List<String> warningMessages = new ArrayList<>();
+    private final List<String> criticalMessages = new ArrayList<>();
     private final List<Metric> metrics = new ArrayList<>();
 
     /**
@@ -38,38 +38,38 @@ final class CheckResult {
     }
 
     void ok(String text) {
-        oks.add(text);
+        okMessages.add(text);
     }
 
     void warn(String text) {
-        warnings.add(text);
+        warningMessages.add(text);
     }
 
     void critical(String text) {
-        criticals.add(text);
+        criticalMessages.add(text);
     }
 
     boolean isOk() {
-        return warnings.isEmpty() && criticals.isEmpty();
+        return warningMessages.isEmpty() && criticalMessages.isEmpty();
     }
 
     /** Adds an integer metric without thresholds. */
-    void metric(String metric, long value, String unit, String help) {
-        metric(metric, value, 0L, 0L, unit, help);
+    void addMetric(String metric, long value, String unit, String help) {
+        addMetric(metric, value, 0L, 0L, unit, help);
     }
 
     /** Adds an integer metric. A threshold of 0 means that there is none. */
-    void metric(String metric, long value, long warning, long critical, String unit, String help) {
-        metric(metric, (double) value, (double) warning, (double) critical, unit, help);
+    void addMetric(String metric, long value, long warning, long critical, String unit, String help) {
+        addMetric(metric, (double) value, (double) warning, (double) critical, unit, help);
     }
 
-    void metric(String metric, double value, double warning, double critical, String unit, String help) {
+    void addMetric(String metric, double value, double warning, double critical, String unit, String help) {
         metrics.add(new Metric(metric, value, warning, critical, unit, help));
     }
 
     /** Returns the Nagios exit code: 0 for OK, 1 for warning, 2 for critical. */
     int exitCode() {
-        return criticals.isEmpty() ? warnings.isEmpty() ? 0 : 1 : 2;
+        return criticalMessages.isEmpty() ? warningMessages.isEmpty() ? 0 : 1 : 2;
     }
 
     private String status() {
@@ -85,8 +85,8 @@ final class CheckResult {
     String render(String format, String namespace, ReportContext context) {
         return switch (format) {
                     case "json" ->
-                        ReportJson.formatCheck(
-                                new ReportJson.Check(status(), suite, name, warnings, criticals, oks, metrics));
+                        ReportJson.formatCheck(new ReportJson.Check(
+                                status(), suite, name, warningMessages, criticalMessages, okMessages, metrics));
                     case "prometheus" -> formatPrometheus(namespace + "_" + suite + "_");
                     case "text" -> formatText(context.withModernStyle());
                     default -> formatNagios();
@@ -98,9 +98,9 @@ final class CheckResult {
 
     private String formatNagios() {
         List<String> parts = new ArrayList<>(List.of(status(), name));
-        criticals.forEach(item -> parts.add("Crit:" + item));
-        warnings.forEach(item -> parts.add("Warn:" + item));
-        oks.forEach(item -> parts.add("OK:" + item));
+        criticalMessages.forEach(item -> parts.add("Crit:" + item));
+        warningMessages.forEach(item -> parts.add("Warn:" + item));
+        okMessages.forEach(item -> parts.add("OK:" + item));
         if (!metrics.isEmpty()) {
             parts.add("|");
             metrics.forEach(item -> parts.add(formatNagios(item)));
@@ -113,13 +113,13 @@ final class CheckResult {
         int decimals = metric.unit().equals("s") ? 4 : 0;
         StringBuilder text = new StringBuilder(metric.name())
                 .append('=')
-                .append(Humanize.fixed(metric.value(), decimals))
+                .append(Humanize.fixedDecimals(metric.value(), decimals))
                 .append(metric.unit());
         if (metric.warning() != 0 || metric.critical() != 0) {
-            text.append(';').append(metric.warning() == 0 ? "" : Humanize.fixed(metric.warning(), decimals));
+            text.append(';').append(metric.warning() == 0 ? "" : Humanize.fixedDecimals(metric.warning(), decimals));
         }
         if (metric.critical() != 0) {
-            text.append(';').append(Humanize.fixed(metric.critical(), decimals));
+            text.append(';').append(Humanize.fixedDecimals(metric.critical(), decimals));
         }
         return text.toString();
     }
@@ -128,11 +128,11 @@ final class CheckResult {
 
     private String formatText(ReportContext context) {
         StringBuilder out = new StringBuilder(name + ": " + status() + "\n\n");
-        if (oks.size() + warnings.size() + criticals.size() > 0) {
+        if (okMessages.size() + warningMessages.size() + criticalMessages.size() > 0) {
             TextTable table = TextTable.titled("").header("Status", "Message");
-            oks.forEach(item -> table.row("OK", item));
-            warnings.forEach(item -> table.row("Warning", item));
-            criticals.forEach(item -> table.row("Critical", item));
+            okMessages.forEach(item -> table.row("OK", item));
+            warningMessages.forEach(item -> table.row("Warning", item));
+            criticalMessages.forEach(item -> table.row("Critical", item));
             out.append("Status Detail\n\n").append(table.render(context));
         }
         if (!metrics.isEmpty()) {

@@ -24,15 +24,15 @@ final class KvCheck {
             long warn = args.number("values-warn");
             long critical = args.number("values-critical");
             checkValueCount(result, valueCount, warn, critical);
-            result.metric(
+            result.addMetric(
                     "values",
                     valueCount,
                     Math.max(0, warn),
                     Math.max(0, critical),
                     "",
                     "How many values are stored in the bucket");
-            result.metric("bytes", stream.state().bytes(), "B", "Bytes stored in the bucket");
-            result.metric("replicas", stream.config().numReplicas(), "", "");
+            result.addMetric("bytes", stream.state().bytes(), "B", "Bytes stored in the bucket");
+            result.addMetric("replicas", stream.config().numReplicas(), "", "");
             if (!args.string("key").isEmpty()) {
                 checkKey(result, bucket, args.string("key"));
             }
@@ -49,7 +49,7 @@ final class KvCheck {
             return KvBucket.open(session, name);
         } catch (CommandException e) {
             throw CommandException.of(
-                    e.message().equals(KvBucket.NOT_FOUND)
+                    e.message().equals(KvBucket.BUCKET_NOT_FOUND)
                             ? "bucket " + name + " not found"
                             : "could not load bucket: " + e.message());
         }

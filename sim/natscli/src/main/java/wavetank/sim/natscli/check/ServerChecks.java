@@ -46,7 +46,7 @@ final class ServerChecks {
             double echoSeconds = CheckRunner.toSeconds(measureEchoMicros(session, connection) * NANOS_PER_MICRO);
             addTimeMetric(
                     result, args, "req", "request_time", echoSeconds, "Time taken for a full Request-Reply operation");
-            result.ok("round trip took " + Humanize.fixed(echoSeconds, 6) + "s");
+            result.ok("round trip took " + Humanize.fixedDecimals(echoSeconds, 6) + "s");
         });
     }
 
@@ -59,12 +59,12 @@ final class ServerChecks {
     }
 
     private static void addTimeMetric(
-            CheckResult result, ParsedArgs args, String flag, String metric, double seconds, String help) {
-        result.metric(
+            CheckResult result, ParsedArgs args, String flagPrefix, String metric, double seconds, String help) {
+        result.addMetric(
                 metric,
                 seconds,
-                CheckRunner.flagSeconds(args, flag + "-warn"),
-                CheckRunner.flagSeconds(args, flag + "-critical"),
+                CheckRunner.flagSeconds(args, flagPrefix + "-warn"),
+                CheckRunner.flagSeconds(args, flagPrefix + "-critical"),
                 "s",
                 help);
     }
@@ -97,7 +97,7 @@ final class ServerChecks {
                     Math.round(Duration.between(start, connection.now()).toNanos() / 1e6) / 1e3;
             double warning = CheckRunner.flagSeconds(args, "response-warn");
             double critical = CheckRunner.flagSeconds(args, "response-critical");
-            result.metric("time", elapsedSeconds, warning, critical, "s", "How long the request took");
+            result.addMetric("time", elapsedSeconds, warning, critical, "s", "How long the request took");
             if (!(outcome instanceof CliConnection.RequestResult.Success success)) {
                 CommandException reason = outcome instanceof CliConnection.RequestResult.NoResponders
                         ? CommandException.noResponders()
@@ -127,7 +127,7 @@ final class ServerChecks {
             connect(session);
             MetaClusterInfo meta;
             try {
-                meta = new SystemClient(session).leaderInfo(SECOND_MICROS).meta();
+                meta = new SystemClient(session).metaLeaderJsz(SECOND_MICROS).meta();
             } catch (CommandException e) {
                 throw e.withContext("JSZ API request failed");
             }
@@ -147,7 +147,7 @@ final class ServerChecks {
         long expectedPeers = args.number("expect");
         long lagThreshold = args.number("lag-critical");
         double maxInactiveSeconds = CheckRunner.flagSeconds(args, "seen-critical");
-        result.metric("peers", peers, expectedPeers, expectedPeers, "", "Configured RAFT peers");
+        result.addMetric("peers", peers, expectedPeers, expectedPeers, "", "Configured RAFT peers");
         if (expectedPeers > 0 && peers != expectedPeers) {
             result.critical(peers + " peers of expected " + expectedPeers);
         }
@@ -160,10 +160,10 @@ final class ServerChecks {
         long lagging = replicas.stream()
                 .filter(peer -> lagThreshold > 0 && peer.lag() > lagThreshold)
                 .count();
-        result.metric("peer_offline", offline, "", "Offline RAFT peers");
-        result.metric("peer_not_current", notCurrent, "", "RAFT peers that are not current");
-        result.metric("peer_inactive", inactive, "", "Inactive RAFT peers");
-        result.metric("peer_lagged", lagging, "", "RAFT peers that are lagged more than configured threshold");
+        result.addMetric("peer_offline", offline, "", "Offline RAFT peers");
+        result.addMetric("peer_not_current", notCurrent, "", "RAFT peers that are not current");
+        result.addMetric("peer_inactive", inactive, "", "Inactive RAFT peers");
+        result.addMetric("peer_lagged", lagging, "", "RAFT peers that are lagged more than configured threshold");
         reportCriticalIfAny(result, notCurrent, " not current");
         reportCriticalIfAny(result, inactive, " inactive more than " + CheckRunner.formatSeconds(maxInactiveSeconds));
         reportCriticalIfAny(result, offline, " offline");
@@ -216,26 +216,32 @@ final class ServerChecks {
      * setting either to -1 disables both.
      */
     private static void checkUsage(
-            CheckResult result, ParsedArgs args, String item, String flag, String unit, long limit, long used) {
-        long warning = args.number(flag + "-warn");
-        long critical = args.number(flag + "-critical");
+            CheckResult result,
+            ParsedArgs args,
+            String resource,
+            String flagPrefix,
+            String unit,
+            long limit,
+            long used) {
+        long warning = args.number(flagPrefix + "-warn");
+        long critical = args.number(flagPrefix + "-critical");
         int percent = limit > 0 ? (int) ((double) used / limit * 100) : 0;
-        result.metric(item, used, unit, "JetStream " + item + " resource usage");
-        result.metric(
-                item + "_pct",
+        result.addMetric(resource, used, unit, "JetStream " + resource + " resource usage");
+        result.addMetric(
+                resource + "_pct",
                 percent,
                 Math.max(0, warning),
                 Math.max(0, critical),
                 "%",
-                "JetStream " + item + " resource usage in percent");
+                "JetStream " + resource + " resource usage in percent");
         if (warning != -1 && critical != -1 && warning >= critical) {
-            result.critical(item + ": invalid thresholds");
+            result.critical(resource + ": invalid thresholds");
         } else if (percent > 100) {
-            result.critical(item + ": exceed server limits");
+            result.critical(resource + ": exceed server limits");
         } else if (warning >= 0 && critical >= 0 && percent > critical) {
-            result.critical(percent + "% " + item);
+            result.critical(percent + "% " + resource);
         } else if (warning >= 0 && critical >= 0 && percent > warning) {
-            result.warn(percent + "% " + item);
+            result.warn(percent + "% " + resource);
         }
     }
 
@@ -252,9 +258,9 @@ final class ServerChecks {
             } catch (CommandException e) {
                 throw e.withContext("varz failed");
             }
-            checkRequired(result, args, "js-required", server.jetStreamConfig() != null, "JetStream", "enabled");
-            checkRequired(result, args, "tls-required", false, "TLS", "required");
-            checkRequired(result, args, "auth-required", server.authRequired(), "Authentication", "required");
+            checkRequiredFeature(result, args, "js-required", server.jetStreamConfig() != null, "JetStream", "enabled");
+            checkRequiredFeature(result, args, "tls-required", false, "TLS", "required");
+            checkRequiredFeature(result, args, "auth-required", server.authRequired(), "Authentication", "required");
             if (args.durationNanos("tls-cert-warn") > 0 || args.durationNanos("tls-cert-crit") > 0) {
                 throw CommandException.of("TLS certificate expiry thresholds configured but no TLS certificates found");
             }
@@ -263,7 +269,7 @@ final class ServerChecks {
         });
     }
 
-    private static void checkRequired(
+    private static void checkRequiredFeature(
             CheckResult result, ParsedArgs args, String flag, boolean present, String feature, String state) {
         if (args.isTrue(flag) && present) {
             result.ok(feature + " " + state);
@@ -288,7 +294,7 @@ final class ServerChecks {
                 result.ok(text);
             }
         }
-        result.metric(
+        result.addMetric(
                 "uptime",
                 CheckRunner.toSeconds(uptime.toNanos()),
                 CheckRunner.toSeconds(warning),
@@ -314,21 +320,21 @@ final class ServerChecks {
     /**
      * A server load metric with warning and critical thresholds.
      *
-     * @param flag start of the names of the threshold flags, such as {@code cpu} for {@code --cpu-warn}
+     * @param flagPrefix start of the names of the threshold flags, such as {@code cpu} for {@code --cpu-warn}
      * @param invertible whether a critical threshold below the warning threshold turns both into lower bounds
      */
-    private record LoadMetric(String name, String flag, double value, boolean invertible) {
+    private record LoadMetric(String name, String flagPrefix, double value, boolean invertible) {
         void addMetric(CheckResult result, ParsedArgs args, String metric, String unit, String help) {
-            double warning = (double) args.number(flag + "-warn");
-            double critical = (double) args.number(flag + "-critical");
-            result.metric(metric, value, warning, critical, unit, help);
+            double warning = (double) args.number(flagPrefix + "-warn");
+            double critical = (double) args.number(flagPrefix + "-critical");
+            result.addMetric(metric, value, warning, critical, unit, help);
         }
 
         void checkThresholds(CheckResult result, ParsedArgs args) {
-            long warning = args.number(flag + "-warn");
-            long critical = args.number(flag + "-critical");
+            long warning = args.number(flagPrefix + "-warn");
+            long critical = args.number(flagPrefix + "-critical");
             boolean inverted = critical < warning;
-            String text = name + " " + Humanize.fixed(value, 2);
+            String text = name + " " + Humanize.fixedDecimals(value, 2);
             if (warning == 0 && critical == 0) {
                 return;
             }

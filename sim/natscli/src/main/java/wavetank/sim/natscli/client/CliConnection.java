@@ -66,8 +66,8 @@ public interface CliConnection {
      * @param timeoutMicros overall timeout (µs)
      * @param quietMicros maximum gap after the latest response (µs); 0 for no limit
      */
-    record GatherLimits(int expected, long timeoutMicros, long quietMicros) {
-        public GatherLimits(int expected, long timeoutMicros) {
+    record ResponseLimits(int expected, long timeoutMicros, long quietMicros) {
+        public ResponseLimits(int expected, long timeoutMicros) {
             this(expected, timeoutMicros, 0);
         }
     }
@@ -84,7 +84,7 @@ public interface CliConnection {
      * Sends a request and collects the responses in arrival order. Returns an empty list immediately if there are no
      * responders.
      */
-    List<Message> requestMany(String subject, Headers headers, Payload body, GatherLimits limits);
+    List<Message> requestMany(String subject, Headers headers, Payload body, ResponseLimits limits);
 
     /**
      * Publishes a message.

@@ -125,11 +125,11 @@ public final class CliSession {
      */
     public void log(String text) throws CommandException {
         connection();
-        logConnected(text);
+        logWhileConnected(text);
     }
 
     /** Like {@link #log}, for callers that know the connection is open. */
-    public void logConnected(String text) {
+    public void logWhileConnected(String text) {
         String time = LOG_TIME.format(requireConnection().now().atZone(zone()));
         io.err().accept(time + " " + text + (text.endsWith("\n") ? "" : "\n"));
     }
@@ -172,7 +172,7 @@ public final class CliSession {
     public void runUntilInterrupted(Runnable onReconnect) {
         requireConnection()
                 .runUntilInterrupted(
-                        () -> logConnected(">>> Disconnected due to: EOF, will attempt reconnect"), onReconnect);
+                        () -> logWhileConnected(">>> Disconnected due to: EOF, will attempt reconnect"), onReconnect);
     }
 
     /**
@@ -196,11 +196,11 @@ public final class CliSession {
         return jetStream("setup failed");
     }
 
-    public JsmClient jetStream(String context) throws CommandException {
+    public JsmClient jetStream(String errorPrefix) throws CommandException {
         try {
             connection();
         } catch (CommandException e) {
-            throw e.withContext(context);
+            throw e.withContext(errorPrefix);
         }
         return new JsmClient(this);
     }

@@ -231,7 +231,7 @@ public final class JsmClient {
 
     /** Pauses the consumer until the given time, or resumes it if the time is empty. */
     public EventMessage pauseConsumer(String stream, String name, Optional<Instant> until) throws CommandException {
-        Payload body = until.map(RequestWriter::pauseUntil).orElse(Payload.EMPTY);
+        Payload body = until.map(RequestWriter::consumerPause).orElse(Payload.EMPTY);
         EventMessage response =
                 EventMessage.read(requestPayload(apiSubject("CONSUMER.PAUSE." + stream + "." + name), body));
         long code = response.number("error", "err_code");

@@ -23,7 +23,7 @@ import wavetank.sim.json.ResponseReader;
 public final class NatsGoClient {
     private static final int CONSUMER_NOT_FOUND = 10014;
     private static final int STREAM_NOT_FOUND = 10059;
-    public static final ApiError NO_STREAM = new ApiError(404, STREAM_NOT_FOUND, "stream not found");
+    public static final ApiError STREAM_NOT_FOUND_ERROR = new ApiError(404, STREAM_NOT_FOUND, "stream not found");
 
     private static final int MESSAGE_NOT_FOUND = 10037;
 
@@ -87,7 +87,8 @@ public final class NatsGoClient {
 
     /** Returns the name of the stream that captures a subject. */
     public String streamNameBySubject(String subject) throws CommandException {
-        return findStreamBySubject(subject).orElseThrow(() -> CommandException.fromClientLibrary(NO_STREAM));
+        return findStreamBySubject(subject)
+                .orElseThrow(() -> CommandException.fromClientLibrary(STREAM_NOT_FOUND_ERROR));
     }
 
     public Optional<String> findStreamBySubject(String subject) throws CommandException {

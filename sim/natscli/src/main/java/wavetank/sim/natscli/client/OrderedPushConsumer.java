@@ -50,7 +50,7 @@ public final class OrderedPushConsumer {
     private final NatsGoClient natsGo;
     private final WatchOptions options;
     private final Listener listener;
-    private String consumer;
+    private String consumerName;
     private String inbox;
     private long lastStreamSeq;
     private long lastConsumerSeq;
@@ -64,7 +64,7 @@ public final class OrderedPushConsumer {
         this.natsGo = natsGo;
         this.options = options;
         this.listener = listener;
-        this.consumer = session.uniqueId(NAME_LENGTH);
+        this.consumerName = session.uniqueId(NAME_LENGTH);
         this.inbox = session.newInbox();
     }
 
@@ -77,7 +77,7 @@ public final class OrderedPushConsumer {
 
     private void start() throws CommandException {
         unsubscribe = session.requireConnection().subscribe(inbox, "", this::onMessage);
-        ConsumerInfo created = natsGo.createPushConsumer(options.stream(), consumer, config(options));
+        ConsumerInfo created = natsGo.createPushConsumer(options.stream(), consumerName, config(options));
         caughtUp |= created.numPending() == 0;
         scheduleWatchdog();
     }
@@ -91,13 +91,13 @@ public final class OrderedPushConsumer {
     /** Delivers the existing messages, then deletes the consumer. */
     public void drainAndDelete() throws CommandException {
         drain();
-        natsGo.deleteConsumer(options.stream(), consumer);
+        natsGo.deleteConsumer(options.stream(), consumerName);
     }
 
     /** Like {@link #drainAndDelete}, but does not wait for the response to the delete request. */
     public void drainAndDeleteAsync() throws CommandException {
         drain();
-        natsGo.sendWithoutWaiting("CONSUMER.DELETE." + options.stream() + "." + consumer, Payload.EMPTY);
+        natsGo.sendWithoutWaiting("CONSUMER.DELETE." + options.stream() + "." + consumerName, Payload.EMPTY);
     }
 
     /**
@@ -187,18 +187,18 @@ public final class OrderedPushConsumer {
     private void restart() {
         cancelWatchdog.run();
         Runnable unsubscribePrevious = unsubscribe;
-        String previousConsumer = consumer;
-        consumer = session.uniqueId(NAME_LENGTH);
+        String previousConsumerName = consumerName;
+        consumerName = session.uniqueId(NAME_LENGTH);
         inbox = session.newInbox();
         lastConsumerSeq = 0;
         unsubscribe = session.requireConnection().subscribe(inbox, "", this::onMessage);
         // Unsubscribe only now, because the connection closes with its last subscription.
         unsubscribePrevious.run();
-        String createEndpoint = "CONSUMER.CREATE." + options.stream() + "." + consumer + "." + options.subject();
+        String createEndpoint = "CONSUMER.CREATE." + options.stream() + "." + consumerName + "." + options.subject();
         WatchOptions resumeOptions = lastStreamSeq == 0 ? options : options.startingAt(lastStreamSeq + 1);
         natsGo.sendWithoutWaiting(
                 createEndpoint, RequestWriter.natsGoLegacyConsumerCreate(options.stream(), config(resumeOptions)));
-        natsGo.sendWithoutWaiting("CONSUMER.DELETE." + options.stream() + "." + previousConsumer, Payload.EMPTY);
+        natsGo.sendWithoutWaiting("CONSUMER.DELETE." + options.stream() + "." + previousConsumerName, Payload.EMPTY);
         scheduleWatchdog();
     }
 }

@@ -25,7 +25,7 @@ public final class SystemClient {
             new JszOptions("", false, false, false, false, false, true, 0, 0, false, false);
 
     /** Maximum wait for a further response when the number of servers is unknown. */
-    public static final long QUIET_MICROS = 300_000;
+    public static final long MAX_RESPONSE_GAP_MICROS = 300_000;
 
     /** The error when no server responds to a request. */
     public static final String NO_RESULTS =
@@ -44,7 +44,7 @@ public final class SystemClient {
     /**
      * Requests STATSZ from all servers.
      *
-     * @param expected number of responses to wait for; 0 to collect until none arrives for {@link #QUIET_MICROS}
+     * @param expected number of responses to wait for; 0 to collect until none arrives for {@link #MAX_RESPONSE_GAP_MICROS}
      */
     public List<CliConnection.Message> ping(int expected) throws CommandException {
         return gather(PING, EMPTY_OBJECT, expected);
@@ -59,7 +59,7 @@ public final class SystemClient {
     /**
      * Sends a request and collects the responses.
      *
-     * @param expected number of responses to wait for; 0 to collect until none arrives for {@link #QUIET_MICROS}
+     * @param expected number of responses to wait for; 0 to collect until none arrives for {@link #MAX_RESPONSE_GAP_MICROS}
      */
     public List<CliConnection.Message> requestAll(String subject, Payload body, int expected) throws CommandException {
         return gather(subject, body, expected);
@@ -92,11 +92,11 @@ public final class SystemClient {
     }
 
     /** Requests JSZ from the meta leader. Fails with the nats.go error message if there is no response. */
-    public JetStreamInfo leaderInfo() throws CommandException {
-        return leaderInfo(session.timeoutMicros());
+    public JetStreamInfo metaLeaderJsz() throws CommandException {
+        return metaLeaderJsz(session.timeoutMicros());
     }
 
-    public JetStreamInfo leaderInfo(long timeoutMicros) throws CommandException {
+    public JetStreamInfo metaLeaderJsz(long timeoutMicros) throws CommandException {
         Payload body = RequestWriter.write(new ApiRequest.Jsz(LEADER_ONLY, EventFilter.ALL));
         session.trace(">>> " + JSZ + ": " + body.text() + "\n");
         CliConnection.RequestResult result = session.connection().request(JSZ, Headers.NONE, body, timeoutMicros);
@@ -175,12 +175,12 @@ public final class SystemClient {
         session.trace(">>> " + subject + ": " + body.text() + "\n");
         CliConnection connection = session.connection();
         Instant start = connection.now();
-        long quietMicros = expected == 0 ? QUIET_MICROS : 0;
+        long quietMicros = expected == 0 ? MAX_RESPONSE_GAP_MICROS : 0;
         List<CliConnection.Message> replies = connection.requestMany(
                 subject,
                 Headers.NONE,
                 body,
-                new CliConnection.GatherLimits(expected, session.timeoutMicros(), quietMicros));
+                new CliConnection.ResponseLimits(expected, session.timeoutMicros(), quietMicros));
         if (replies.isEmpty() && connection.microsSince(start) < session.timeoutMicros()) {
             throw CommandException.of(NO_SYSTEM_ACCOUNT);
         }

@@ -26,19 +26,19 @@ public final class AssetSelector {
     private final CliSession session;
     private final JsmClient api;
     private final boolean includeInternal;
-    private final boolean force;
+    private final boolean failOnUnknownName;
 
     /**
      * Creates a selector.
      *
-     * @param force whether an unknown name is an error even in an interactive session ({@code --force} or
+     * @param failOnUnknownName whether an unknown name is an error even in an interactive session ({@code --force} or
      *     {@code --no-select})
      */
-    public AssetSelector(CliSession session, JsmClient api, boolean force) {
+    public AssetSelector(CliSession session, JsmClient api, boolean failOnUnknownName) {
         this.session = session;
         this.api = api;
         this.includeInternal = session.args().isTrue("all");
-        this.force = force;
+        this.failOnUnknownName = failOnUnknownName;
     }
 
     /** Selects the stream for a stream command. */
@@ -101,7 +101,7 @@ public final class AssetSelector {
         if (!session.isInteractive() && session.isModern()) {
             throw CommandException.of("cannot pick a Stream without a terminal and no Stream name supplied");
         }
-        if (force) {
+        if (failOnUnknownName) {
             throw CommandException.of("unknown stream " + GoText.quote(name));
         }
         List<String> options = names.stream()
@@ -125,7 +125,7 @@ public final class AssetSelector {
     }
 
     private SelectedConsumer promptForConsumer(String stream, String name) throws CommandException {
-        if (force) {
+        if (failOnUnknownName) {
             throw CommandException.of("unknown consumer " + GoText.quote(stream) + " > " + GoText.quote(name));
         }
         if (!session.isInteractive() && session.style() == CliStyle.MODERN) {

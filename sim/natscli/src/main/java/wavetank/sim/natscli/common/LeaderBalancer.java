@@ -51,18 +51,18 @@ public final class LeaderBalancer {
     }
 
     private final CliSession session;
-    private final String kind;
+    private final String entityType;
     private final StepDown stepDown;
     private int consecutiveFailures;
 
     /**
      * Creates a balancer.
      *
-     * @param kind entity type used in log lines, for example {@code stream}
+     * @param entityType entity type used in log lines, for example {@code stream}
      */
-    public LeaderBalancer(CliSession session, String kind, StepDown stepDown) {
+    public LeaderBalancer(CliSession session, String entityType, StepDown stepDown) {
         this.session = session;
-        this.kind = kind;
+        this.entityType = entityType;
         this.stepDown = stepDown;
     }
 
@@ -121,7 +121,8 @@ public final class LeaderBalancer {
                     .map(Entity::name)
                     .sorted()
                     .toList();
-            session.inTieBreakOrder(ledNames).forEach(asset -> server.ledEntities.add(findByName(entities, asset)));
+            session.inTieBreakOrder(ledNames)
+                    .forEach(entityName -> server.ledEntities.add(findByName(entities, entityName)));
             servers.add(server);
         }
         return servers;
@@ -177,7 +178,7 @@ public final class LeaderBalancer {
     }
 
     private boolean move(Entity entity, Server from, Server to, String cluster) throws CommandException {
-        session.log("Requesting leader '" + from.name + "' step down for " + kind + " '" + entity.name()
+        session.log("Requesting leader '" + from.name + "' step down for " + entityType + " '" + entity.name()
                 + "'. New preferred leader is " + to.name + ".");
         try {
             stepDown.request(entity.name(), new Placement(cluster, List.of(), to.name));
@@ -188,7 +189,7 @@ public final class LeaderBalancer {
             }
             return false;
         }
-        session.log("Successful step down for " + kind + " '" + entity.name() + "'");
+        session.log("Successful step down for " + entityType + " '" + entity.name() + "'");
         consecutiveFailures = 0;
         return true;
     }

@@ -58,7 +58,7 @@ final class ConsumerEditAction {
         ConsumerConfig oldConfig = builder.build();
         ConsumerConfig newConfig;
         try {
-            newConfig = applyFlags(session, oldConfig);
+            newConfig = buildNewConfig(session, oldConfig);
         } catch (CommandException e) {
             throw e.isFatal() ? e : e.withContext("could not create new configuration for Consumer " + info.name());
         }
@@ -92,7 +92,7 @@ final class ConsumerEditAction {
                 : api.consumerInfo(selected.stream(), selected.name());
     }
 
-    private static ConsumerConfig applyFlags(CliSession session, ConsumerConfig oldConfig) throws CommandException {
+    private static ConsumerConfig buildNewConfig(CliSession session, ConsumerConfig oldConfig) throws CommandException {
         ParsedArgs args = session.args();
         if (args.isTrue("interactive")) {
             return ConfigEditor.edit(session, oldConfig);

@@ -79,9 +79,9 @@ public final class Humanize {
         if (unit == 0) {
             return value + " B";
         }
-        double scaled = unsigned(value) / Math.pow(1024, unit);
+        double scaled = unsignedToDouble(value) / Math.pow(1024, unit);
         double rounded = Math.floor(scaled * 10 + 0.5) / 10;
-        return (rounded < 10 ? fixed(rounded, 1) : fixed(rounded, 0)) + " " + BYTE_UNITS[unit];
+        return (rounded < 10 ? fixedDecimals(rounded, 1) : fixedDecimals(rounded, 0)) + " " + BYTE_UNITS[unit];
     }
 
     /** Formats a duration for reports. Only the modern style uses milliseconds and microseconds. */
@@ -95,10 +95,10 @@ public final class Humanize {
         if (style.isModern() && nanos < NANOS_PER_SECOND) {
             return goDuration(round(nanos, NANOS_PER_MILLI));
         }
-        return longDuration(nanos);
+        return formatInSecondsOrLargerUnits(nanos);
     }
 
-    private static String longDuration(long nanos) {
+    private static String formatInSecondsOrLargerUnits(long nanos) {
         long totalSeconds = nanos / NANOS_PER_SECOND;
         long years = totalSeconds / SECONDS_PER_YEAR;
         long days = totalSeconds % SECONDS_PER_YEAR / SECONDS_PER_DAY;
@@ -117,7 +117,7 @@ public final class Humanize {
         if (minutes > 0) {
             return minutes + "m" + seconds + "s";
         }
-        return fixed(totalSeconds + nanos % NANOS_PER_SECOND / 1e9, 2) + "s";
+        return fixedDecimals(totalSeconds + nanos % NANOS_PER_SECOND / 1e9, 2) + "s";
     }
 
     /**
@@ -163,13 +163,13 @@ public final class Humanize {
     }
 
     /** Formats like C's {@code %.nf}: rounds the exact binary value, with ties to even. */
-    public static String fixed(double value, int decimals) {
+    public static String fixedDecimals(double value, int decimals) {
         return new BigDecimal(value).setScale(decimals, RoundingMode.HALF_EVEN).toPlainString();
     }
 
     /** Formats with thousands separators and two decimals: {@code 1,300.00}. */
     public static String commasWithTwoDecimals(double value) {
-        String text = fixed(value, 2);
+        String text = fixedDecimals(value, 2);
         int point = text.length() - 3;
         return commas(Long.parseLong(text.substring(0, point))) + text.substring(point);
     }
@@ -180,7 +180,7 @@ public final class Humanize {
         return (nanos + half) / unit * unit;
     }
 
-    private static double unsigned(long value) {
+    private static double unsignedToDouble(long value) {
         return value >= 0 ? value : value + 0x1p64;
     }
 }

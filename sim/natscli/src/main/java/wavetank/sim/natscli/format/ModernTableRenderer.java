@@ -51,7 +51,7 @@ final class ModernTableRenderer {
     }
 
     private String draw() {
-        measure();
+        measureColumns();
         if (table.title().isEmpty()) {
             appendRule(box.top());
         } else {
@@ -87,15 +87,15 @@ final class ModernTableRenderer {
         }
     }
 
-    private void measure() {
-        widen(toCells(table.header()));
+    private void measureColumns() {
+        widenColumnsToFit(toCells(table.header()));
         for (Row row : table.rows()) {
-            widen(row.cells());
+            widenColumnsToFit(row.cells());
         }
-        widen(table.footer());
+        widenColumnsToFit(table.footer());
     }
 
-    private void widen(List<Cell> cells) {
+    private void widenColumnsToFit(List<Cell> cells) {
         for (int column = 0; column < cells.size(); column++) {
             for (String line : lines(cells.get(column))) {
                 widths[column] = Math.max(widths[column], TextTable.displayWidth(line));

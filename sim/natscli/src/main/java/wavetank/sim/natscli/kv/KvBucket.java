@@ -26,7 +26,7 @@ import wavetank.sim.natscli.kv.KvEntry.Operation;
 
 /** Client of a key-value bucket (nats.go {@code KeyValue}): a stream with one subject per key. */
 public final class KvBucket {
-    public static final String NOT_FOUND = "nats: bucket not found";
+    public static final String BUCKET_NOT_FOUND = "nats: bucket not found";
     public static final String KEY_NOT_FOUND = "nats: key not found";
 
     private static final String STREAM_PREFIX = "KV_";
@@ -64,7 +64,7 @@ public final class KvBucket {
         this.name = name;
         this.stream = stream;
         StreamSource origin = Objects.requireNonNullElse(stream.config().mirror(), StreamSource.of(streamName(name)));
-        String originPrefix = "$KV." + withoutPrefix(origin.name()) + ".";
+        String originPrefix = "$KV." + bucketNameOf(origin.name()) + ".";
         ExternalStream external = origin.external();
         // nats.go reads the keys of a mirror under the mirror's own name, unless the origin is in another domain.
         this.readPrefix = external == null ? "$KV." + name + "." : originPrefix;
@@ -75,7 +75,8 @@ public final class KvBucket {
         session.connection();
         checkName(name);
         NatsGoClient natsGo = new NatsGoClient(session, new JsmClient(session));
-        StreamInfo stream = natsGo.findStreamInfo(streamName(name)).orElseThrow(() -> CommandException.of(NOT_FOUND));
+        StreamInfo stream =
+                natsGo.findStreamInfo(streamName(name)).orElseThrow(() -> CommandException.of(BUCKET_NOT_FOUND));
         if (stream.config().maxMsgsPerSubject() < 1) {
             throw CommandException.of("nats: bucket not valid key-value store");
         }
@@ -97,7 +98,7 @@ public final class KvBucket {
         return stream.startsWith(STREAM_PREFIX);
     }
 
-    static String withoutPrefix(String stream) {
+    static String bucketNameOf(String stream) {
         return isBucket(stream) ? stream.substring(STREAM_PREFIX.length()) : stream;
     }
 

@@ -35,13 +35,13 @@ public final class KvBucketActions {
                 // in settings that older library versions defaulted differently. The response is not used here.
                 natsGo.streamInfo(config.name());
             }
-            throw createError(name, error.get());
+            throw bucketCreationError(name, error.get());
         }
         return printBucketInfo(session, natsGo.streamInfo(config.name()));
     }
 
     /** Converts a stream creation error as nats.go does. A name that is already in use has its own message. */
-    public static CommandException createError(String name, ApiError error) {
+    public static CommandException bucketCreationError(String name, ApiError error) {
         if (error.errCode() != STREAM_NAME_IN_USE) {
             return CommandException.fromClientLibrary(error);
         }
@@ -72,7 +72,7 @@ public final class KvBucketActions {
     static int info(CliSession session) throws CommandException {
         String argument = session.args().argument("bucket");
         String name = argument.isEmpty()
-                ? promptForBucket(session, KvBucket::isBucket, KvBucket::withoutPrefix, "no KV buckets found")
+                ? promptForBucket(session, KvBucket::isBucket, KvBucket::bucketNameOf, "no KV buckets found")
                 : argument;
         KvBucket bucket = KvBucket.open(session, name);
         return printBucketInfo(session, bucket.natsGo().streamInfo(KvBucket.streamName(bucket.name())));
@@ -116,7 +116,7 @@ public final class KvBucketActions {
                         .toList();
         if (args.isTrue("names")) {
             buckets.forEach(stream ->
-                    session.printLine(KvBucket.withoutPrefix(stream.config().name())));
+                    session.printLine(KvBucket.bucketNameOf(stream.config().name())));
         } else if (buckets.isEmpty()) {
             session.printLine("No Key-Value buckets found");
         } else {
@@ -138,7 +138,8 @@ public final class KvBucketActions {
         KvBucket.checkName(name);
         if (!natsGo.deleteStream(KvBucket.streamName(name))) {
             throw CommandException.of("nats: bucket not found: " + name + "\n"
-                    + CommandException.fromClientLibrary(NatsGoClient.NO_STREAM).message());
+                    + CommandException.fromClientLibrary(NatsGoClient.STREAM_NOT_FOUND_ERROR)
+                            .message());
         }
         return 0;
     }

@@ -94,7 +94,7 @@ final class KvBucketFlags {
             config.sources(sources(bucket));
         }
         applyFlags(config);
-        return deriveAndBuild(config, bucket);
+        return buildWithDerivedFields(config, bucket);
     }
 
     StreamConfig toEditedConfig(StreamConfig oldConfig, String bucket) {
@@ -108,7 +108,7 @@ final class KvBucketFlags {
         sources.addAll(sources(bucket));
         config.sources(sources);
         applyFlags(config);
-        return deriveAndBuild(config, bucket);
+        return buildWithDerivedFields(config, bucket);
     }
 
     /** Applies the flags that {@code kv add} and {@code kv edit} share. */
@@ -143,7 +143,7 @@ final class KvBucketFlags {
     }
 
     /** Sets the fields that are derived from other fields, then builds the configuration. */
-    private static StreamConfig deriveAndBuild(StreamConfigBuilder config, String bucket) {
+    private static StreamConfig buildWithDerivedFields(StreamConfigBuilder config, String bucket) {
         boolean isMirror = config.mirror() != null;
         config.subjects(isMirror ? List.of() : List.of(keySubjectFilter(bucket)));
         config.mirrorDirect(isMirror);
@@ -158,7 +158,7 @@ final class KvBucketFlags {
     private List<StreamSource> sources(String bucket) {
         List<StreamSource> sources = new ArrayList<>();
         for (String name : args.strings("source")) {
-            String origin = KvBucket.withoutPrefix(name);
+            String origin = KvBucket.bucketNameOf(name);
             sources.add(toStreamSource(
                     origin, "", List.of(new SubjectTransform(keySubjectFilter(origin), keySubjectFilter(bucket)))));
         }
@@ -167,7 +167,7 @@ final class KvBucketFlags {
 
     private static StreamSource toStreamSource(String bucket, String domain, List<SubjectTransform> transforms) {
         ExternalStream external = domain.isEmpty() ? null : new ExternalStream("$JS." + domain + ".API", "");
-        String stream = KvBucket.streamName(KvBucket.withoutPrefix(bucket));
+        String stream = KvBucket.streamName(KvBucket.bucketNameOf(bucket));
         return new StreamSource(stream, 0, ApiTime.ZERO, "", transforms, external);
     }
 

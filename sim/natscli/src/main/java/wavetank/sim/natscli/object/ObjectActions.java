@@ -72,7 +72,7 @@ final class ObjectActions {
         ObjectBucket store = openStore(session);
         ObjectInfo object = store.get(args.argument("file")).object();
         ByteArrayOutputStream content = new ByteArrayOutputStream();
-        OrderedPushConsumer chunkReader = store.fetch(object, content::writeBytes);
+        OrderedPushConsumer chunkReader = store.startReadingChunks(object, content::writeBytes);
         String target = args.string("output").isEmpty() ? baseName(object.name()) : args.string("output");
         String path = session.files().absolutePath(target);
         if (session.files().exists(path)

@@ -58,7 +58,7 @@ final class ObjectBucket {
         checkName(name);
         NatsGoClient natsGo = new NatsGoClient(session, new JsmClient(session));
         if (natsGo.findStreamInfo(streamName(name)).isEmpty()) {
-            throw CommandException.of(KvBucket.NOT_FOUND);
+            throw CommandException.of(KvBucket.BUCKET_NOT_FOUND);
         }
         return new ObjectBucket(session, natsGo, name);
     }
@@ -74,11 +74,11 @@ final class ObjectBucket {
     }
 
     /** Returns whether the stream name is that of an object store. */
-    static boolean isStore(String stream) {
+    static boolean isBucket(String stream) {
         return stream.startsWith(STREAM_PREFIX);
     }
 
-    static String withoutPrefix(String stream) {
+    static String bucketNameOf(String stream) {
         return stream.substring(STREAM_PREFIX.length());
     }
 
@@ -141,7 +141,7 @@ final class ObjectBucket {
     }
 
     /** Starts reading an object's chunks. */
-    OrderedPushConsumer fetch(ObjectInfo object, Consumer<byte[]> onChunk) throws CommandException {
+    OrderedPushConsumer startReadingChunks(ObjectInfo object, Consumer<byte[]> onChunk) throws CommandException {
         OrderedPushConsumer.WatchOptions options =
                 new OrderedPushConsumer.WatchOptions(stream, chunkSubject(name, object.id()), DeliverPolicy.ALL);
         return OrderedPushConsumer.start(

@@ -40,7 +40,7 @@ final class ObjectBucketActions {
         applyFlags(config, args);
         Optional<ApiError> error = natsGo.createStream(config.build());
         if (error.isPresent()) {
-            throw KvBucketActions.createError(name, error.get());
+            throw KvBucketActions.bucketCreationError(name, error.get());
         }
         return printBucketInfo(session, natsGo.streamInfo(ObjectBucket.streamName(name)));
     }
@@ -107,13 +107,13 @@ final class ObjectBucketActions {
         session.connection();
         List<StreamInfo> stores = new JsmClient(session)
                 .listStreams("").streams().stream()
-                        .filter(stream -> ObjectBucket.isStore(stream.config().name()))
+                        .filter(stream -> ObjectBucket.isBucket(stream.config().name()))
                         .toList();
         if (stores.isEmpty()) {
             session.printLine("No Object Store buckets found");
         } else if (args.isTrue("names")) {
             stores.forEach(stream ->
-                    session.printLine(ObjectBucket.withoutPrefix(stream.config().name())));
+                    session.printLine(ObjectBucket.bucketNameOf(stream.config().name())));
         } else {
             session.print(ObjectReport.renderStores(stores, session.reportContext()));
         }
@@ -125,7 +125,7 @@ final class ObjectBucketActions {
         String argument = args.argument("bucket");
         String name = argument.isEmpty()
                 ? KvBucketActions.promptForBucket(
-                        session, ObjectBucket::isStore, ObjectBucket::withoutPrefix, "no Object buckets found\n")
+                        session, ObjectBucket::isBucket, ObjectBucket::bucketNameOf, "no Object buckets found\n")
                 : argument;
         ObjectBucket store = ObjectBucket.open(session, name);
         return args.hasArgument("file")

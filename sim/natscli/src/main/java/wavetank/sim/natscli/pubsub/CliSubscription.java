@@ -170,9 +170,9 @@ final class CliSubscription {
         return ignoredSubjects.stream().anyMatch(pattern -> Subjects.matches(pattern, message.subject()));
     }
 
-    private void countMessage(boolean wasLast) {
+    private void countMessage(boolean isLastMessage) {
         messageCount++;
-        if (wasLast || isCountReached()) {
+        if (isLastMessage || isCountReached()) {
             finish();
         } else {
             resetIdleTimer();

@@ -25,12 +25,12 @@ final class EventFormatter {
     private static final int MESSAGE_LABEL_WIDTH = 18;
     private static final int REPLICA_LABEL_WIDTH = 17;
     private static final int AUDIT_LABEL_WIDTH = 12;
-    private static final int CALLER_LABEL_WIDTH = 26;
+    private static final int AUDIT_CLIENT_LABEL_WIDTH = 26;
     private static final int CONNECT_LABEL_WIDTH = 9;
     private static final int DISCONNECT_LABEL_WIDTH = 10;
     private static final int CLIENT_LABEL_WIDTH = 19;
     private static final int STATS_LABEL_WIDTH = 21;
-    private static final String PAD = " ".repeat(10);
+    private static final String AUDIT_BODY_INDENT = " ".repeat(10);
 
     private EventFormatter() {}
 
@@ -133,7 +133,8 @@ final class EventFormatter {
                     "stream_quorum_lost",
                     "consumer_quorum_lost" -> Optional.of(formatRaftEvent(event, lines.line("")));
             case "stream_action", "consumer_action" ->
-                Optional.of(stripFinalNewline(addAsset(event, lines.line("")).render()));
+                Optional.of(stripFinalNewline(
+                        addStreamAndConsumerRows(event, lines.line("")).render()));
             case "consumer_pause" -> Optional.of(formatPause(event, lines.line("")));
             case "max_deliver", "nak", "terminated" -> Optional.of(formatMessageEvent(event, lines.line("")));
             case "server_removed", "server_out_of_space" -> Optional.of(formatServerEvent(event, lines.line("")));
@@ -178,12 +179,12 @@ final class EventFormatter {
         return block.substring(0, block.length() - 1);
     }
 
-    private static FixedLabelBlock addAsset(EventMessage e, FixedLabelBlock lines) {
+    private static FixedLabelBlock addStreamAndConsumerRows(EventMessage e, FixedLabelBlock lines) {
         return lines.rowIfNotEmpty("Stream", e.string("stream")).rowIfNotEmpty("Consumer", e.string("consumer"));
     }
 
     private static String formatRaftEvent(EventMessage e, FixedLabelBlock lines) {
-        addAsset(e, lines)
+        addStreamAndConsumerRows(e, lines)
                 .rowIf(!kind(e).endsWith("quorum_lost"), "Leader", e.string("leader"))
                 .rowIfNotEmpty("Cluster", e.string("cluster"))
                 .rowIf(kind(e).startsWith("domain") && !e.string("domain").isEmpty(), "Domain", e.string("domain"))
@@ -199,7 +200,7 @@ final class EventFormatter {
     }
 
     private static String formatPause(EventMessage e, FixedLabelBlock lines) {
-        return addAsset(e, lines)
+        return addStreamAndConsumerRows(e, lines)
                 .row("Paused", Boolean.toString(e.bool("paused")))
                 .rowIf(e.bool("paused"), "Until", Humanize.goTime(e.time("pause_until")))
                 .rowIfNotEmpty("Domain", e.string("domain"))
@@ -235,7 +236,7 @@ final class EventFormatter {
                 .row("Server", e.string("server"))
                 .row("Subject", e.string("subject"))
                 .line("      Client:")
-                .labelWidth(CALLER_LABEL_WIDTH)
+                .labelWidth(AUDIT_CLIENT_LABEL_WIDTH)
                 .rowIf(!user.isEmpty(), "User", user + " Account: " + e.string("client", "acc"))
                 .row("Host", e.string("client", "host"))
                 .row("ID", Long.toString(e.number("client", "id")))
@@ -244,11 +245,12 @@ final class EventFormatter {
                 .line("")
                 .line("    Request:")
                 .line("")
-                .line(PAD + (request.isEmpty() ? "Empty Request" : request.replace("\n", "\n" + PAD)))
+                .line(AUDIT_BODY_INDENT
+                        + (request.isEmpty() ? "Empty Request" : request.replace("\n", "\n" + AUDIT_BODY_INDENT)))
                 .line("")
                 .line("    Response:")
                 .line("");
-        return lines.render() + PAD + e.string("response").replace("\n", "\n" + PAD);
+        return lines.render() + AUDIT_BODY_INDENT + e.string("response").replace("\n", "\n" + AUDIT_BODY_INDENT);
     }
 
     private static String formatClientLibrary(EventMessage e) {

@@ -24,7 +24,7 @@ import wavetank.sim.natscli.format.Humanize;
 public final class EventsAction {
     private static final String DEFAULT_EVENT_PREFIX = "$JS.EVENT";
     private static final String SCHEMA_BASE_URL = "https://raw.githubusercontent.com/nats-io/jsm.go/master/schemas/";
-    private static final String PAD = " ".repeat(10);
+    private static final String INDENT = " ".repeat(10);
 
     /** A subject to subscribe to, and its display name. */
     private record EventSource(String name, String subject) {}
@@ -170,8 +170,8 @@ public final class EventsAction {
         } catch (JsonException e) {
             rendered = Optional.empty();
         }
-        session.printLine(rendered.orElse("Event error: unknown event schema on subject " + subject + "\n\n" + PAD
-                + text.replace("\n", "\n" + PAD)));
+        session.printLine(rendered.orElse("Event error: unknown event schema on subject " + subject + "\n\n" + INDENT
+                + text.replace("\n", "\n" + INDENT)));
     }
 
     /**

@@ -83,9 +83,9 @@ final class RequestAction {
      */
     private boolean sendAndGather(String subject, Headers headers, Payload body, int expected) throws CommandException {
         Instant start = session.now();
-        long quietMicros = expected == 0 ? 0 : args.durationNanos("reply-timeout") / NANOS_PER_MICRO;
-        CliConnection.GatherLimits limits =
-                new CliConnection.GatherLimits(expected, session.timeoutMicros(), quietMicros);
+        long replyTimeoutMicros = expected == 0 ? 0 : args.durationNanos("reply-timeout") / NANOS_PER_MICRO;
+        CliConnection.ResponseLimits limits =
+                new CliConnection.ResponseLimits(expected, session.timeoutMicros(), replyTimeoutMicros);
         List<CliConnection.Message> replies = session.connection().requestMany(subject, headers, body, limits);
         for (CliConnection.Message reply : replies) {
             printResponse(reply);

@@ -40,7 +40,7 @@ public final class RttAction {
         String url = connection.info().url();
         long rttNanos = totalMicros / iterations * NANOS_PER_MICRO;
         if (session.args().isTrue("json")) {
-            session.printLine(NatsCliJson.roundTrip(url, start, rttNanos));
+            session.printLine(NatsCliJson.roundTripTime(url, start, rttNanos));
             return 0;
         }
         String average = Humanize.duration(CliStyle.MODERN, rttNanos);

@@ -28,7 +28,7 @@ import wavetank.sim.natscli.format.Humanize;
  * gets.
  */
 final class StreamSubscriber {
-    private static final int NAME_LENGTH = 8;
+    private static final int CONSUMER_NAME_LENGTH = 8;
 
     private final CliSession session;
     private final ParsedArgs args;
@@ -82,7 +82,8 @@ final class StreamSubscriber {
         String durable = args.string("durable");
         if (durable.isEmpty()) {
             try {
-                attach(natsGo.createConsumer(streamName, session.uniqueId(NAME_LENGTH), config, "create"));
+                startConsuming(
+                        natsGo.createConsumer(streamName, session.uniqueId(CONSUMER_NAME_LENGTH), config, "create"));
             } catch (CommandException e) {
                 throw CommandException.of("failed to create consumer: " + e.message());
             }
@@ -92,7 +93,7 @@ final class StreamSubscriber {
         if (info.config().filterSubjects().size() > 1) {
             throw CommandException.of("cannot subscribe to multi filter consumers");
         }
-        attach(info);
+        startConsuming(info);
     }
 
     private ConsumerInfo findOrCreateDurable(String durable, ConsumerConfig config) throws CommandException {
@@ -108,14 +109,14 @@ final class StreamSubscriber {
             return requireConsumer(durable);
         }
         String suffix = " consumer " + GoText.quote(durable);
-        String subscribing = "Subscribing to JetStream Stream " + GoText.quote(streamName) + " using existing ";
+        String logPrefix = "Subscribing to JetStream Stream " + GoText.quote(streamName) + " using existing ";
         ConsumerInfo info = requireConsumer(durable);
         if (info.config().deliverSubject().isEmpty()) {
-            session.log(subscribing + "pull" + suffix);
+            session.log(logPrefix + "pull" + suffix);
             return info;
         }
         info = requireConsumer(durable);
-        session.log(subscribing + "push" + suffix);
+        session.log(logPrefix + "push" + suffix);
         session.log("Detected push" + suffix + " on stream " + GoText.quote(streamName)
                 + " — push consumers are deprecated and will be removed in a future release."
                 + " Please update to use a pull-based consumer.");
@@ -127,14 +128,16 @@ final class StreamSubscriber {
                 .orElseThrow(() -> CommandException.of("error fetching consumer info: nats: consumer not found"));
     }
 
-    private void attach(ConsumerInfo consumer) {
+    private void startConsuming(ConsumerInfo consumer) {
         boolean acknowledge = consumer.config().ackPolicy() != AckPolicy.NONE;
-        String target = consumer.config().deliverSubject();
+        String deliverSubject = consumer.config().deliverSubject();
         caughtUp = consumer.numPending() == 0;
-        if (!target.isEmpty()) {
+        if (!deliverSubject.isEmpty()) {
             subscription.addCleanup(session.requireConnection()
                     .subscribe(
-                            target, consumer.config().deliverGroup(), message -> onPushMessage(message, acknowledge)));
+                            deliverSubject,
+                            consumer.config().deliverGroup(),
+                            message -> onPushMessage(message, acknowledge)));
             return;
         }
         PullSubscription pullSubscription = new PullSubscription(

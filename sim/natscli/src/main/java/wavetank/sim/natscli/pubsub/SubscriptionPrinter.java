@@ -23,7 +23,7 @@ final class SubscriptionPrinter {
     private static final DateTimeFormatter TIMESTAMP_FORMAT =
             DateTimeFormatter.ofPattern("MMM ppd HH:mm:ss.SSSSSS", Locale.ROOT);
     private static final String STDOUT = "-";
-    private static final int FILES_PER_DOT = 100;
+    private static final int FILES_PER_PROGRESS_DOT = 100;
 
     private final CliSession session;
     private final ParsedArgs args;
@@ -146,7 +146,7 @@ final class SubscriptionPrinter {
         try {
             body = bodyFormatter.translate(message.payload(), "", "");
         } catch (BodyFormatter.TranslationException e) {
-            session.logConnected(String.valueOf(e.getMessage()));
+            session.logWhileConnected(String.valueOf(e.getMessage()));
             return;
         }
         String json = NatsCliJson.dumpedMessage(message.subject(), message.reply(), message.headers(), body);
@@ -157,8 +157,8 @@ final class SubscriptionPrinter {
         try {
             session.files().write(dumpDirectory + "/" + name + ".json", json);
         } catch (IOException e) {
-            session.logConnected("Could not save message: " + e.getMessage());
+            session.logWhileConnected("Could not save message: " + e.getMessage());
         }
-        session.print(messageNumber % FILES_PER_DOT == 0 ? "." : "");
+        session.print(messageNumber % FILES_PER_PROGRESS_DOT == 0 ? "." : "");
     }
 }

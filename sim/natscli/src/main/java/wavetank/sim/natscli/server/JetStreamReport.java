@@ -321,7 +321,7 @@ public final class JetStreamReport {
      * (a numeric cell) in the modern style, API Err in the others.
      */
     private List<Object> usageCells(long... numbers) {
-        List<Object> counts = new ArrayList<>(List.of(
+        List<Object> cells = new ArrayList<>(List.of(
                 Humanize.commas(numbers[0]),
                 Humanize.commas(numbers[1]),
                 Humanize.commas(numbers[2]),
@@ -329,8 +329,8 @@ public final class JetStreamReport {
                 Humanize.bytes(numbers[4]),
                 Humanize.bytes(numbers[5]),
                 Humanize.commas(numbers[6])));
-        counts.add(style.isModern() ? (Object) numbers[7] : Humanize.commas(numbers[7]));
-        return counts;
+        cells.add(style.isModern() ? (Object) numbers[7] : Humanize.commas(numbers[7]));
+        return cells;
     }
 
     private String renderMetaGroup(List<ServerRow> servers) {

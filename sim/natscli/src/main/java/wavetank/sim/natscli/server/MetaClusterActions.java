@@ -61,13 +61,13 @@ final class MetaClusterActions {
                 .pollUntil(
                         MAX_POLLS,
                         "stream did not elect a new leader in time",
-                        () -> isNewLeader(session, system, leader));
+                        () -> checkAndLogNewLeader(session, system, leader));
         return 0;
     }
 
     private static MetaClusterInfo fetchMetaInfo(SystemClient system) throws CommandException {
         try {
-            return metaOf(system.leaderInfo());
+            return metaOf(system.metaLeaderJsz());
         } catch (CommandException e) {
             throw CommandException.of("could not obtain cluster information: " + e.message());
         }
@@ -84,19 +84,19 @@ final class MetaClusterActions {
     }
 
     /** Logs the step-down request. {@link CliStyle#DOCS} uses the wording shown in the NATS documentation. */
-    private static void logStepDownRequest(CliSession session, String leader, int peers) throws CommandException {
+    private static void logStepDownRequest(CliSession session, String leader, int peerCount) throws CommandException {
         session.log(
                 session.style() == CliStyle.DOCS
                         ? "Current leader: " + leader
-                        : "Requesting leader step down of " + GoText.quote(leader) + " in a " + peers
+                        : "Requesting leader step down of " + GoText.quote(leader) + " in a " + peerCount
                                 + " peer RAFT group");
     }
 
-    private static boolean isNewLeader(CliSession session, SystemClient system, String oldLeader)
+    private static boolean checkAndLogNewLeader(CliSession session, SystemClient system, String oldLeader)
             throws CommandException {
         String currentLeader;
         try {
-            currentLeader = metaOf(system.leaderInfo()).leader();
+            currentLeader = metaOf(system.metaLeaderJsz()).leader();
         } catch (CommandException e) {
             session.log("Failed to retrieve Cluster State: " + e.message());
             return false;

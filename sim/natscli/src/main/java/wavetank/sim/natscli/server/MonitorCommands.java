@@ -84,11 +84,11 @@ public final class MonitorCommands {
                         .flags(
                                 CliFlag.string("account", "Limit report to a specific account"),
                                 connectionSortFlag(),
-                                top(),
-                                subject(),
-                                username(),
-                                state(),
-                                closedReason(),
+                                topFlag(),
+                                subjectFlag(),
+                                usernameFlag(),
+                                stateFlag(),
+                                closedReasonFlag(),
                                 CliFlag.string("filter", "Expression based filter for connections")))
                 .flags(CliFlag.bool("json", "Produce JSON output").withShortName('j'))
                 .action(ConnectionReportActions::serverConnections);
@@ -112,7 +112,7 @@ public final class MonitorCommands {
                                                 "conns",
                                                 "subs")
                                         .withDefault("subs"),
-                                top()))
+                                topFlag()))
                 .flags(CliFlag.bool("json", "Produce JSON output").withShortName('j'))
                 .action(ConnectionReportActions::accounts);
     }
@@ -142,28 +142,28 @@ public final class MonitorCommands {
     public static CliCommand<CliAction> accountConnections() {
         return CliCommand.<CliAction>named("connections", "Report on connections")
                 .aliases("conn", "connz", "conns")
-                .flags(connectionSortFlag(), top(), subject(), username())
+                .flags(connectionSortFlag(), topFlag(), subjectFlag(), usernameFlag())
                 .flags(CliFlag.bool("reverse", "Reverse sort connections").withShortName('R'))
-                .flags(state(), closedReason())
+                .flags(stateFlag(), closedReasonFlag())
                 .action(ConnectionReportActions::accountConnections);
     }
 
-    private static CliFlag top() {
+    private static CliFlag topFlag() {
         return CliFlag.of(ValueType.INT, "top", "Limit results to the top results")
                 .withDefault("1000");
     }
 
-    private static CliFlag subject() {
+    private static CliFlag subjectFlag() {
         return CliFlag.string(
                 "subject", "Limits responses only to those connections with matching subscription interest");
     }
 
-    private static CliFlag username() {
+    private static CliFlag usernameFlag() {
         return CliFlag.string(
                 "username", "Limits responses only to those connections for a specific authentication username");
     }
 
-    private static CliFlag state() {
+    private static CliFlag stateFlag() {
         return CliFlag.choice(
                         "state",
                         "Limits responses only to those connections that are in a specific state (open, closed, all)",
@@ -173,7 +173,7 @@ public final class MonitorCommands {
                 .withDefault("open");
     }
 
-    private static CliFlag closedReason() {
+    private static CliFlag closedReasonFlag() {
         return CliFlag.string("closed-reason", "Filter results based on a closed reason")
                 .withPlaceholder("REASON");
     }

@@ -146,9 +146,9 @@ final class MonitorRequestActions {
         return (int) args.numberArgument("wait");
     }
 
-    private static int requestAndPrint(CliSession session, String endpoint, MonitorOptions options, int wait)
+    private static int requestAndPrint(CliSession session, String endpoint, MonitorOptions options, int responseCount)
             throws CommandException {
-        for (CliConnection.Message reply : requestAll(session, endpoint, options, wait)) {
+        for (CliConnection.Message reply : requestAll(session, endpoint, options, responseCount)) {
             session.printLine(reply.payload().text());
         }
         return 0;
@@ -157,17 +157,17 @@ final class MonitorRequestActions {
     /**
      * Sends a monitoring request and collects the responses.
      *
-     * @param wait number of responses to wait for, or 0 for one from each active server; ignored if the flags
+     * @param responseCount number of responses to wait for, or 0 for one from each active server; ignored if the flags
      *     select a single server
      */
     private static List<CliConnection.Message> requestAll(
-            CliSession session, String endpoint, MonitorOptions options, int wait) throws CommandException {
+            CliSession session, String endpoint, MonitorOptions options, int responseCount) throws CommandException {
         ParsedArgs args = session.args();
         session.connection();
         SystemClient api = new SystemClient(session);
         boolean singleServer =
                 !args.string("name").isEmpty() || !args.string("host").isEmpty();
-        int expected = singleServer ? 1 : wait == 0 ? api.activeServers() : wait;
+        int expected = singleServer ? 1 : responseCount == 0 ? api.activeServers() : responseCount;
         ApiRequest request = new ApiRequest.Monitor(options, JszRequestAction.serverFilter(args));
         return api.requestAll(SystemClient.PING + "." + endpoint, RequestWriter.write(request), expected);
     }

@@ -73,7 +73,7 @@ final class ServerInfoReport {
                 .row("API Errors", Humanize.commas(usage.api().errors()));
         if (config.syncIntervalNanos() > 0) {
             columns.row("Always sync writes to disk", Boolean.toString(config.syncAlways()))
-                    .row("Write sync Frequency", duration(config.syncIntervalNanos()));
+                    .row("Write sync Frequency", formatDuration(config.syncIntervalNanos()));
         }
         columns.row("Maximum Memory Storage", Humanize.bytes(config.maxMemory()))
                 .row("Maximum File Storage", Humanize.bytes(config.maxStorage()))
@@ -91,21 +91,21 @@ final class ServerInfoReport {
             return;
         }
         long window = limits.maxDuplicateWindowNanos();
-        columns.row("Maximum HA Assets", orUnlimited(limits.maxHaAssets()))
-                .row("Maximum Ack Pending", orUnlimited(limits.maxAckPending()))
-                .row("Maximum Request Batch", orUnlimited(limits.maxRequestBatch()))
-                .row("Maximum Duplicate Window", window == 0 ? "unlimited" : duration(window))
+        columns.row("Maximum HA Assets", formatLimit(limits.maxHaAssets()))
+                .row("Maximum Ack Pending", formatLimit(limits.maxAckPending()))
+                .row("Maximum Request Batch", formatLimit(limits.maxRequestBatch()))
+                .row("Maximum Duplicate Window", window == 0 ? "unlimited" : formatDuration(window))
                 .row("Maximum Messages Per Batch", Humanize.commas(limits.maxRequestBatch()))
                 .row("Maximum Batch Timeout", "0s")
                 .row("Maximum Open Batches Per Stream", "0")
                 .row("Maximum Open Batches Per Server", "0");
     }
 
-    private static String duration(long nanos) {
+    private static String formatDuration(long nanos) {
         return Humanize.duration(CliStyle.MODERN, nanos);
     }
 
-    private static String orUnlimited(long limit) {
+    private static String formatLimit(long limit) {
         return limit == 0 ? "unlimited" : Humanize.commas(limit);
     }
 
@@ -114,15 +114,15 @@ final class ServerInfoReport {
                 .row("Maximum Connections", Humanize.commas(limits.maxConnections()))
                 .row("Maximum Subscriptions", "0")
                 .row("Maximum Payload", Humanize.bytes(limits.maxPayload()))
-                .row("TLS Timeout", duration(((long) limits.tlsTimeout()) * NANOS_PER_SECOND))
-                .row("Write Deadline", duration(limits.writeDeadlineNanos()));
+                .row("TLS Timeout", formatDuration(((long) limits.tlsTimeout()) * NANOS_PER_SECOND))
+                .row("Write Deadline", formatDuration(limits.writeDeadlineNanos()));
     }
 
     private static void addStatistics(ColumnBlock columns, ServerVariables varz) {
         ServerVariables.Counters counters = varz.counters();
         ServerVariables.ProcessStats process = varz.process();
         columns.section("Statistics")
-                .row("CPU Cores", process.cores() + " " + Humanize.fixed(process.cpu(), 2) + "%")
+                .row("CPU Cores", process.cores() + " " + Humanize.fixedDecimals(process.cpu(), 2) + "%")
                 .rowIf(process.maxProcs() > 0, "GOMAXPROCS", Integer.toString(process.maxProcs()))
                 .row("Memory", Humanize.bytes(process.mem()))
                 .row("Connections", Humanize.commas(counters.connections()))

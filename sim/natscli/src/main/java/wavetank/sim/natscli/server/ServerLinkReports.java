@@ -28,7 +28,7 @@ final class ServerLinkReports {
     /** One server's gateways. */
     record Gateways(ServerInfo server, GatewayList gateways) {}
 
-    private record Row(ServerInfo server, RouteList.Route route) {}
+    private record RouteRow(ServerInfo server, RouteList.Route route) {}
 
     private static final int MAX_ACCOUNT_LENGTH = 23;
     private static final long SLOW_ROUTE_NANOS = 100_000_000;
@@ -44,11 +44,11 @@ final class ServerLinkReports {
      * @param sort value of {@code --sort}, or empty
      */
     static String renderRoutes(List<Routes> responses, String sort, boolean reverse, ReportContext context) {
-        List<Row> rows = new ArrayList<>();
+        List<RouteRow> rows = new ArrayList<>();
         for (Routes response : responses) {
-            response.routes().routes().forEach(route -> rows.add(new Row(response.server(), route)));
+            response.routes().routes().forEach(route -> rows.add(new RouteRow(response.server(), route)));
         }
-        Comparator<Row> order = routeOrder(sort).thenComparing(byServer());
+        Comparator<RouteRow> order = routeOrder(sort).thenComparing(byServer());
         RowSorter.sort(rows, order, reverse);
         TextTable table = TextTable.titled("Cluster Report")
                 .header(
@@ -67,7 +67,7 @@ final class ServerLinkReports {
         return table.render(context) + "\n";
     }
 
-    private static Comparator<Row> routeOrder(String sort) {
+    private static Comparator<RouteRow> routeOrder(String sort) {
         return switch (sort) {
             case "cluster" -> Comparator.comparing(row -> row.server().cluster());
             case "name" -> Comparator.comparing(row -> row.route().remoteName());
@@ -80,14 +80,14 @@ final class ServerLinkReports {
         };
     }
 
-    private static Comparator<Row> byServer() {
-        return Comparator.comparing((Row row) -> row.server().name())
+    private static Comparator<RouteRow> byServer() {
+        return Comparator.comparing((RouteRow row) -> row.server().name())
                 .thenComparing(row -> row.server().cluster())
                 .thenComparing(row -> row.route().remoteName())
                 .thenComparing(row -> row.route().account());
     }
 
-    private static void addRoutes(TextTable table, List<Row> rows, ReportContext context) {
+    private static void addRoutes(TextTable table, List<RouteRow> rows, ReportContext context) {
         SortedSet<String> servers = new TreeSet<>();
         SortedSet<String> clusters = new TreeSet<>();
         String lastServer = "";
@@ -95,7 +95,7 @@ final class ServerLinkReports {
         long subscriptions = 0;
         long inBytes = 0;
         long outBytes = 0;
-        for (Row row : rows) {
+        for (RouteRow row : rows) {
             RouteList.Route route = row.route();
             String server = row.server().name();
             boolean sameServer = server.equals(lastServer);

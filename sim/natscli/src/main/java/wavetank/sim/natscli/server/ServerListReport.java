@@ -79,7 +79,7 @@ public final class ServerListReport {
         if (options.sort() == Sort.ROUTES) {
             Collections.reverse(this.replies);
         }
-        this.replies.sort(comparator(options.sort()));
+        this.replies.sort(reverseOrderComparator(options.sort()));
         if (!isReversed()) {
             Collections.reverse(this.replies);
         }
@@ -108,7 +108,7 @@ public final class ServerListReport {
      * then reverses the list. Servers with equal keys therefore appear in reverse arrival order, except when sorting by
      * route count, where they keep their arrival order.
      */
-    private static Comparator<PingReply> comparator(Sort sort) {
+    private static Comparator<PingReply> reverseOrderComparator(Sort sort) {
         return switch (sort) {
             case NAME ->
                 Comparator.comparing((PingReply reply) -> server(reply).name()).reversed();
@@ -124,7 +124,7 @@ public final class ServerListReport {
             case MEMORY -> Comparator.comparing(reply -> stats(reply).mem());
             case CPU -> Comparator.comparing(reply -> stats(reply).cpu());
             case SLOW -> Comparator.comparing(reply -> stats(reply).slowConsumers());
-            case UPTIME -> Comparator.comparing(ServerListReport::uptime);
+            case UPTIME -> Comparator.comparing(ServerListReport::uptimeNanos);
         };
     }
 
@@ -170,12 +170,12 @@ public final class ServerListReport {
                 stats.routes().size(),
                 stats.gateways().size(),
                 Humanize.bytes(stats.mem()),
-                Humanize.fixed(stats.cpu(), style.isAscii() ? 1 : 0)));
+                Humanize.fixedDecimals(stats.cpu(), style.isAscii() ? 1 : 0)));
         if (!style.isAscii()) {
             row.add(stats.cores());
         }
         row.add(formatCount(stats.slowConsumers()));
-        row.add(Humanize.duration(style, uptime(reply)));
+        row.add(Humanize.duration(style, uptimeNanos(reply)));
         row.add(formatRtt(reply.rttNanos()));
         return row;
     }
@@ -301,7 +301,7 @@ public final class ServerListReport {
         return reply.statsz().stats();
     }
 
-    private static long uptime(PingReply reply) {
+    private static long uptimeNanos(PingReply reply) {
         return Humanize.nanosBetween(stats(reply).start(), server(reply).time());
     }
 }

@@ -8,7 +8,7 @@ import wavetank.sim.natscli.format.LinePlot;
 /** Output of {@code server ping}: the responding servers and their round-trip times. */
 public final class ServerPingReport {
     private static final LinePlot.Layout PLOT_LAYOUT =
-            new LinePlot.Layout(60, 15, 5, value -> Humanize.fixed(value, 2));
+            new LinePlot.Layout(60, 15, 5, value -> Humanize.fixedDecimals(value, 2));
     private static final long NANOS_PER_MILLI = 1_000_000;
     private static final long BUCKET_NANOS = 25 * NANOS_PER_MILLI;
 
@@ -65,6 +65,6 @@ public final class ServerPingReport {
         }
         double average = (double) sum / replies.size();
         return replies.size() + " replies max: " + max + ".00" + " min: " + min + ".00" + " avg: "
-                + Humanize.fixed(average, 2) + "\n";
+                + Humanize.fixedDecimals(average, 2) + "\n";
     }
 }

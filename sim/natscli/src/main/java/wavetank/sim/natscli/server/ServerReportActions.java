@@ -23,7 +23,7 @@ final class ServerReportActions {
     private static final long NANOS_PER_MICRO = 1_000;
 
     /** Response fields that the real CLI does not decode and therefore omits from its JSON output. */
-    private static final Pattern UNKNOWN_FIELDS = Pattern.compile(",\"(sent_to|received_from)_clients\":\\{[^}]*}");
+    private static final Pattern OMITTED_FIELDS = Pattern.compile(",\"(sent_to|received_from)_clients\":\\{[^}]*}");
 
     private ServerReportActions() {}
 
@@ -107,7 +107,7 @@ final class ServerReportActions {
         }
         if (args.isTrue("json")) {
             String jsonArray = replies.stream()
-                    .map(reply -> UNKNOWN_FIELDS.matcher(reply.payload().text()).replaceAll(""))
+                    .map(reply -> OMITTED_FIELDS.matcher(reply.payload().text()).replaceAll(""))
                     .collect(Collectors.joining(",", "[", "]"));
             session.printLine(GoText.indent(jsonArray));
             return 0;
@@ -158,8 +158,8 @@ final class ServerReportActions {
                 SystemClient.PING,
                 Headers.NONE,
                 Payload.EMPTY,
-                new CliConnection.GatherLimits(
-                        expectArgument, timeoutMicros, expectArgument == 0 ? SystemClient.QUIET_MICROS : 0));
+                new CliConnection.ResponseLimits(
+                        expectArgument, timeoutMicros, expectArgument == 0 ? SystemClient.MAX_RESPONSE_GAP_MICROS : 0));
         if (responses.isEmpty() && connection.microsSince(start) < timeoutMicros) {
             session.printLine("503 status from $SYS.REQ.SERVER.PING, ensure a system account is used with appropriate "
                     + "permissions");

@@ -36,7 +36,7 @@ final class ClassicStreamInfoRenderer {
     String render(boolean stateOnly) {
         FixedLabelBlock lines = new FixedLabelBlock(LABEL_WIDTH);
         String title = stateOnly ? "State" : "Information";
-        lines.line(title + " for Stream " + config.name() + " created " + created())
+        lines.line(title + " for Stream " + config.name() + " created " + formatCreationTime())
                 .line("");
         if (!stateOnly) {
             if (style.isAscii()) {
@@ -52,7 +52,7 @@ final class ClassicStreamInfoRenderer {
         return lines.render();
     }
 
-    private String created() {
+    private String formatCreationTime() {
         return style.isAscii()
                 ? Humanize.rfc3339(info.created(), context.zone())
                 : Humanize.localTime(info.created(), context.zone());

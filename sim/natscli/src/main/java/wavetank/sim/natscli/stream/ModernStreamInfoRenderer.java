@@ -64,7 +64,7 @@ public final class ModernStreamInfoRenderer {
                 .rowIf(config.sealed(), "Sealed", "true")
                 .row("Storage", ApiValueFormatter.format(config.storage()));
         if (!config.compression().isEmpty() && !config.compression().equals("none")) {
-            columns.row("Compression", compression(config.compression()));
+            columns.row("Compression", formatCompression(config.compression()));
         }
         columns.rowIf(config.persistMode().equals("async"), "Persistence Mode", "Async");
         columns.rowIf(config.firstSeq() > 0, "First Sequence", Humanize.commas(config.firstSeq()));
@@ -76,7 +76,7 @@ public final class ModernStreamInfoRenderer {
         }
     }
 
-    private static String compression(String algorithm) {
+    private static String formatCompression(String algorithm) {
         return algorithm.equals("s2") ? "S2 Compression" : algorithm;
     }
 
@@ -119,7 +119,7 @@ public final class ModernStreamInfoRenderer {
                 .row("Maximum Messages", ApiValueFormatter.formatLimit(config.maxMsgs()))
                 .row("Maximum Per Subject", perSubject <= 0 ? "unlimited" : Humanize.commas(perSubject))
                 .row("Maximum Bytes", ApiValueFormatter.formatByteLimit(config.maxBytes()))
-                .row("Maximum Age", maximumAge(config.maxAgeNanos()))
+                .row("Maximum Age", formatMaximumAge(config.maxAgeNanos()))
                 .row("Maximum Message Size", ApiValueFormatter.formatByteLimit(config.maxMsgSize()))
                 .row("Maximum Consumers", ApiValueFormatter.formatLimit(config.maxConsumers()));
         ConsumerLimits limits = config.consumerLimits();
@@ -130,7 +130,7 @@ public final class ModernStreamInfoRenderer {
                 .rowIf(limits.maxAckPending() > 0, "Consumer Max Ack Pending", Humanize.commas(limits.maxAckPending()));
     }
 
-    private String maximumAge(long nanos) {
+    private String formatMaximumAge(long nanos) {
         return nanos <= 0 ? "unlimited" : Humanize.duration(context.style(), nanos);
     }
 
@@ -214,7 +214,7 @@ public final class ModernStreamInfoRenderer {
             columns.row(label, ApiValueFormatter.format(transform));
             label = "";
         }
-        columns.row("Lag", Humanize.commas(source.lag())).row("Last Seen", lastSeen(source));
+        columns.row("Lag", Humanize.commas(source.lag())).row("Last Seen", formatLastSeen(source));
         if (source.external() != null) {
             columns.row("Ext. API Prefix", source.external().api())
                     .rowIfNotEmpty("Ext. Delivery Prefix", source.external().deliver());
@@ -224,7 +224,7 @@ public final class ModernStreamInfoRenderer {
         }
     }
 
-    private String lastSeen(StreamSourceInfo source) {
+    private String formatLastSeen(StreamSourceInfo source) {
         boolean neverSeen = source.activeNanos() <= 0 || source.activeNanos() == Humanize.NEVER;
         return neverSeen ? "never" : Humanize.duration(context.style(), source.activeNanos());
     }

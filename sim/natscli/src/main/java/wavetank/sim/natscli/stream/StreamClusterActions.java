@@ -40,7 +40,7 @@ public final class StreamClusterActions {
         Placement placement = preferredPlacement(session, api);
         session.log(stepDownMessage(session, leader, name, cluster.replicas().size() + 1));
         api.stepDownStream(name, placement);
-        StreamInfo after = awaitLeader(session, api, name, leader, before);
+        StreamInfo after = awaitNewLeader(session, api, name, leader, before);
         session.printLine("");
         StreamInfoActions.printInfo(session, after, false);
         return 0;
@@ -72,19 +72,20 @@ public final class StreamClusterActions {
         return new Placement("", List.of(), preferred);
     }
 
-    private static String stepDownMessage(CliSession session, String leader, String stream, int peers) {
+    private static String stepDownMessage(CliSession session, String leader, String stream, int peerCount) {
         return "Requesting leader step down of " + GoText.quote(leader)
                 + (session.isModern()
-                        ? " for stream " + GoText.quote(stream) + " in a " + peers + " peer cluster group"
-                        : " in a " + peers + " peer RAFT group");
+                        ? " for stream " + GoText.quote(stream) + " in a " + peerCount + " peer cluster group"
+                        : " in a " + peerCount + " peer RAFT group");
     }
 
     private static String describeStream(CliSession session, String name) {
         return session.isModern() ? "stream " + GoText.quote(name) : "stream";
     }
 
-    private static StreamInfo awaitLeader(
-            CliSession session, JsmClient api, String name, String leader, StreamInfo before) throws CommandException {
+    private static StreamInfo awaitNewLeader(
+            CliSession session, JsmClient api, String name, String oldLeader, StreamInfo before)
+            throws CommandException {
         StreamInfo[] latest = {before};
         LeaderPoller poller = new LeaderPoller(session);
         poller.pollUntil(MAX_POLLS, describeStream(session, name) + " did not elect a new leader in time", () -> {
@@ -94,18 +95,18 @@ public final class StreamClusterActions {
                 session.log("Failed to retrieve Stream State: " + e.message());
                 return false;
             }
-            return isNewLeader(session, latest[0].cluster(), leader);
+            return checkAndLogNewLeader(session, latest[0].cluster(), oldLeader);
         });
         return latest[0];
     }
 
-    private static boolean isNewLeader(CliSession session, @Nullable ClusterInfo cluster, String leader)
+    private static boolean checkAndLogNewLeader(CliSession session, @Nullable ClusterInfo cluster, String oldLeader)
             throws CommandException {
         if (cluster == null || cluster.leader().isEmpty()) {
             session.log("No leader elected");
             return false;
         }
-        if (cluster.leader().equals(leader)) {
+        if (cluster.leader().equals(oldLeader)) {
             return false;
         }
         session.log("New leader elected " + GoText.quote(cluster.leader()));

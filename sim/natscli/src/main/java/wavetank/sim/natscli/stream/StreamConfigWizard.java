@@ -29,7 +29,7 @@ import wavetank.sim.natscli.prompt.Prompter;
  * other styles use those of v0.4.0.
  */
 final class StreamConfigWizard {
-    private static final long TWO_MINUTES_NANOS = 120_000_000_000L;
+    private static final long DEFAULT_DUPLICATE_WINDOW_NANOS = 120_000_000_000L;
     private static final long DEFAULT_MAX_BYTES_IF_REQUIRED = 256L << 20;
     private static final String UNLIMITED = "-1";
 
@@ -78,7 +78,7 @@ final class StreamConfigWizard {
         config.maxBytes(promptMaxBytes(limits.maxBytes(), "Total Stream Size", PromptHelp.MAX_BYTES));
         config.maxAgeNanos(promptMaxAge("Message TTL"));
         config.maxMsgSize(promptMaxMessageSize(limits.maxMsgSize(), "Max Message Size"));
-        promptDuplicateWindow(goDuration(defaultDuplicateWindow()));
+        promptDuplicateWindow(goDuration(defaultDuplicateWindowNanos()));
         promptPermissions();
     }
 
@@ -104,10 +104,10 @@ final class StreamConfigWizard {
         if (config.name().isEmpty()) {
             config.name(session.prompt(new Prompter.Input("Stream Name", "", "", true)));
         }
-        boolean hasUpstream =
+        boolean hasMirrorOrSources =
                 !args.string("mirror").isEmpty() || !args.strings("source").isEmpty();
         List<String> subjects = args.strings("subjects");
-        if (!hasUpstream) {
+        if (!hasMirrorOrSources) {
             if (subjects.isEmpty()) {
                 subjects =
                         SubjectLists.split(session.prompt(new Prompter.Input(question, PromptHelp.SUBJECTS, "", true)));
@@ -230,10 +230,10 @@ final class StreamConfigWizard {
         return size == 0 ? -1 : (int) size;
     }
 
-    private long defaultDuplicateWindow() {
-        return config.maxAgeNanos() > 0 && config.maxAgeNanos() < TWO_MINUTES_NANOS
+    private long defaultDuplicateWindowNanos() {
+        return config.maxAgeNanos() > 0 && config.maxAgeNanos() < DEFAULT_DUPLICATE_WINDOW_NANOS
                 ? config.maxAgeNanos()
-                : TWO_MINUTES_NANOS;
+                : DEFAULT_DUPLICATE_WINDOW_NANOS;
     }
 
     private static String goDuration(long nanos) {
@@ -244,7 +244,7 @@ final class StreamConfigWizard {
         String window = args.string("dupe-window");
         if (window.isEmpty() && args.string("mirror").isEmpty()) {
             window = acceptDefaults
-                    ? goDuration(defaultDuplicateWindow())
+                    ? goDuration(defaultDuplicateWindowNanos())
                     : session.prompt(new Prompter.Input(
                             "Duplicate tracking time window", PromptHelp.DUPE_WINDOW, defaultValue, false));
         }
@@ -269,11 +269,11 @@ final class StreamConfigWizard {
         }
     }
 
-    private static long parseDuration(String text, String context) throws CommandException {
+    private static long parseDuration(String text, String errorPrefix) throws CommandException {
         try {
             return FiskDurations.parse(text);
         } catch (FiskDurations.InvalidDurationException e) {
-            throw CommandException.fatal(context + ": " + e.getMessage());
+            throw CommandException.fatal(errorPrefix + ": " + e.getMessage());
         }
     }
 

@@ -28,7 +28,7 @@ final class StreamCopyActions {
                 StreamInfoActions.loadInfo(api, selected, "could not request Stream " + source + " configuration");
         StreamConfigBuilder config;
         try {
-            config = StreamEditAction.applyFlags(session, old.config(), limits).toBuilder();
+            config = StreamEditAction.buildEditedConfig(session, old.config(), limits).toBuilder();
         } catch (CommandException e) {
             throw e.isFatal() ? e : e.withContext("could not copy Stream " + source);
         }

@@ -37,7 +37,7 @@ final class StreamEditAction {
         StreamConfig old = withUserMetadataOnly(info.config());
         StreamConfig changed;
         try {
-            changed = applyFlags(session, old, limits);
+            changed = buildEditedConfig(session, old, limits);
         } catch (CommandException e) {
             throw e.isFatal() ? e : e.withContext("could not create new configuration for Stream " + name);
         }
@@ -86,7 +86,7 @@ final class StreamEditAction {
      * Returns the edited configuration: the result of the {@code --interactive} editor, the content of
      * {@code --config}, or else {@code old} with the flags applied (natscli {@code copyAndEditStream}).
      */
-    static StreamConfig applyFlags(CliSession session, StreamConfig old, StreamSizeFlags limits)
+    static StreamConfig buildEditedConfig(CliSession session, StreamConfig old, StreamSizeFlags limits)
             throws CommandException {
         ParsedArgs args = session.args();
         if (args.isTrue("interactive")) {
@@ -145,14 +145,14 @@ final class StreamEditAction {
         return flagValue == unsetValue ? old : flagValue;
     }
 
-    private static long durationOrCurrent(String flagValue, String context, long old) throws CommandException {
+    private static long durationOrCurrent(String flagValue, String errorPrefix, long old) throws CommandException {
         if (flagValue.isEmpty()) {
             return old;
         }
         try {
             return FiskDurations.parse(flagValue);
         } catch (FiskDurations.InvalidDurationException e) {
-            throw CommandException.of(context + ": " + e.getMessage());
+            throw CommandException.of(errorPrefix + ": " + e.getMessage());
         }
     }
 

@@ -42,9 +42,9 @@ final class StreamInfoActions {
     /**
      * Returns the stream information that {@link AssetSelector} already fetched, or requests it now.
      *
-     * @param context prefix for an error message, or empty
+     * @param errorPrefix prefix for an error message, or empty
      */
-    static StreamInfo loadInfo(JsmClient api, AssetSelector.SelectedStream stream, String context)
+    static StreamInfo loadInfo(JsmClient api, AssetSelector.SelectedStream stream, String errorPrefix)
             throws CommandException {
         if (stream.info().isPresent()) {
             return stream.info().get();
@@ -52,7 +52,7 @@ final class StreamInfoActions {
         try {
             return api.streamInfo(stream.name());
         } catch (CommandException e) {
-            throw context.isEmpty() ? e : e.withContext(context);
+            throw errorPrefix.isEmpty() ? e : e.withContext(errorPrefix);
         }
     }
 

@@ -29,13 +29,13 @@ import wavetank.sim.natscli.format.Humanize;
 final class StreamPager {
     private static final int MAX_PAGE_SIZE = 25;
     private static final int DEFAULT_PAGE_SIZE = 10;
-    private static final long SECOND_MICROS = 1_000_000;
+    private static final long MICROS_PER_SECOND = 1_000_000;
 
     /**
      * Maximum wait for the next message of a page. It can be short, because the server sends a status message as soon
      * as it has no more messages.
      */
-    private static final long NEXT_MESSAGE_TIMEOUT_MICROS = SECOND_MICROS / 10;
+    private static final long NEXT_MESSAGE_TIMEOUT_MICROS = MICROS_PER_SECOND / 10;
 
     private static final long NANOS_PER_SECOND = 1_000_000_000;
 
@@ -126,7 +126,7 @@ final class StreamPager {
                         subject,
                         Headers.NONE,
                         body,
-                        new CliConnection.GatherLimits(pageSize, 5 * SECOND_MICROS, NEXT_MESSAGE_TIMEOUT_MICROS));
+                        new CliConnection.ResponseLimits(pageSize, 5 * MICROS_PER_SECOND, NEXT_MESSAGE_TIMEOUT_MICROS));
         int shownCount = 0;
         for (CliConnection.Message message : page) {
             if (message.headers().get("Status").isEmpty()) {

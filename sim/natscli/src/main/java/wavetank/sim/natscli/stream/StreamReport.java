@@ -102,7 +102,7 @@ public final class StreamReport {
      */
     static String renderDot(ApiResponse.StreamList list, Options options) {
         List<StreamInfo> streams = streamsOf(list, options);
-        return streams.stream().anyMatch(StreamReport::hasUpstream) ? ReplicationGraph.render(streams) : "";
+        return streams.stream().anyMatch(StreamReport::hasMirrorOrSources) ? ReplicationGraph.render(streams) : "";
     }
 
     private static List<StreamInfo> streamsOf(ApiResponse.StreamList list, Options options) {
@@ -135,7 +135,7 @@ public final class StreamReport {
     private String renderTables() {
         String separator = style == CliStyle.DOCS ? "" : "\n";
         StringBuilder out = new StringBuilder(table().render(context)).append(separator);
-        if (streams.stream().anyMatch(StreamReport::hasUpstream)) {
+        if (streams.stream().anyMatch(StreamReport::hasMirrorOrSources)) {
             out.append(replicationTable().render(context)).append(separator);
         }
         if (options.leaders()) {
@@ -224,7 +224,7 @@ public final class StreamReport {
         return options.raw() ? (Object) value : Humanize.commas(value);
     }
 
-    private static boolean hasUpstream(StreamInfo stream) {
+    private static boolean hasMirrorOrSources(StreamInfo stream) {
         return stream.config().mirror() != null || !stream.config().sources().isEmpty();
     }
 

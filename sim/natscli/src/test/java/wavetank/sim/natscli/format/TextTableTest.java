@@ -20,7 +20,7 @@ final class TextTableTest {
     private static final ReportContext CLASSIC = ReportContext.of(CliStyle.CLASSIC);
 
     @Test
-    void modernStyleRightAlignsNumbersAndPutsOddTitlePaddingOnTheLeft() {
+    void modernStyleRightAlignsNumbersAndPutsExtraTitlePaddingOnTheLeft() {
         TextTable table = TextTable.titled("Title")
                 .header("Head1", "Number")
                 .row("a", 1)
@@ -46,7 +46,7 @@ final class TextTableTest {
     }
 
     @Test
-    void classicStyleLeftAlignsCellsAndPutsOddTitlePaddingOnTheRight() {
+    void classicStyleLeftAlignsCellsAndPutsExtraTitlePaddingOnTheRight() {
         TextTable table =
                 TextTable.titled("Title").header("Head1", "Number").row("a", 1).footer("total", 23);
         assertThat(table.render(CLASSIC))
@@ -188,7 +188,7 @@ final class TextTableTest {
     }
 
     @Property
-    void cellsAppearInTheirOrder(@ForAll("rows") List<List<String>> rows, @ForAll CliStyle style) {
+    void cellsAppearInInsertionOrder(@ForAll("rows") List<List<String>> rows, @ForAll CliStyle style) {
         String text = table("", rows).render(ReportContext.of(style));
         int offset = 0;
         for (List<String> row : rows) {

@@ -24,7 +24,7 @@ import wavetank.sim.scenario.topology.AccountSpec;
 
 /** Runs {@code nats} CLI commands inside a scenario. Virtual time advances while a command waits. */
 public final class CommandRunner {
-    private static final long API_TIMEOUT = 5_000_000;
+    private static final long API_TIMEOUT_MICROS = 5_000_000;
 
     private final RunContext context;
     private final CliStyle style;
@@ -130,7 +130,7 @@ public final class CommandRunner {
             SimConnection connection =
                     new SimConnection(context.cluster(), context.cluster().connect(server, account, user));
             CliConnection.RequestResult response =
-                    connection.request(subject, Headers.NONE, Payload.of(body), API_TIMEOUT);
+                    connection.request(subject, Headers.NONE, Payload.of(body), API_TIMEOUT_MICROS);
             connection.close();
             exit = response instanceof CliConnection.RequestResult.Success ? 0 : 1;
             lines.add(formatResponse(response));

@@ -133,7 +133,7 @@ public final class SimConnection implements CliConnection {
     }
 
     @Override
-    public List<Message> requestMany(String subject, Headers headers, Payload body, GatherLimits limits) {
+    public List<Message> requestMany(String subject, Headers headers, Payload body, ResponseLimits limits) {
         ReplyCollector collector = new ReplyCollector(cluster);
         long requestId = client.request(subject, headers, body, collector);
         awaitReplies(limits.timeoutMicros(), collector, limits.expected(), limits.quietMicros());

@@ -13,10 +13,10 @@ import wavetank.sim.natscli.client.Dialer;
 
 /** Connects the {@code nats} CLI to the simulated cluster. */
 public final class SimDialer implements Dialer {
-    private static final String NO_SERVERS = "nats: no servers available for connection";
+    private static final String NO_SERVERS_ERROR = "nats: no servers available for connection";
     private static final String DEFAULT_CLIENT_NAME = "NATS CLI Version v0.4.0";
     private static final String WIRE_CLIENT_NAME = "NATS CLI Version 0.4.0";
-    private static final String UNAUTHORIZED = "nats: Authorization Violation";
+    private static final String AUTHORIZATION_ERROR = "nats: Authorization Violation";
 
     private final SimCluster cluster;
     private final Supplier<Optional<SimServer>> defaultServer;
@@ -39,10 +39,10 @@ public final class SimDialer implements Dialer {
 
     @Override
     public CliConnection dial(Target target) throws RefusedException {
-        SimServer server = findServer(target.servers()).orElseThrow(() -> new RefusedException(NO_SERVERS));
+        SimServer server = findServer(target.servers()).orElseThrow(() -> new RefusedException(NO_SERVERS_ERROR));
         String account = cluster.accountOf(target.user(), target.password());
         if (account == null) {
-            throw new RefusedException(UNAUTHORIZED);
+            throw new RefusedException(AUTHORIZATION_ERROR);
         }
         SimConnection connection =
                 new SimConnection(cluster, connect(server, account, target), () -> findServer(target.servers())

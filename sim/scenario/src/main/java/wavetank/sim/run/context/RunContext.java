@@ -14,9 +14,9 @@ public final class RunContext {
     private final Scenario scenario;
     private final SimCluster cluster;
     private final ClusterInspector inspector;
-    private long t0;
+    private long timelineStart;
     private boolean started;
-    private long drawCount;
+    private long randomDrawCount;
 
     public RunContext(Scenario scenario, SimCluster cluster) {
         this.scenario = scenario;
@@ -37,8 +37,8 @@ public final class RunContext {
     }
 
     /** Marks the current time as the start of the timeline. */
-    public void markT0() {
-        t0 = cluster.now();
+    public void markTimelineStart() {
+        timelineStart = cluster.now();
         started = true;
     }
 
@@ -48,22 +48,22 @@ public final class RunContext {
 
     /** Returns the time since the start of the timeline, in µs. */
     public long time() {
-        return cluster.now() - t0;
+        return cluster.now() - timelineStart;
     }
 
     /** Converts a time on the cluster's clock to the time since the start of the timeline, both in µs. */
     public long toRunTime(long clusterTime) {
-        return clusterTime - t0;
+        return clusterTime - timelineStart;
     }
 
     /** Schedules an action on the event loop for {@code time} µs after the start of the timeline. */
     public void scheduleAt(long time, Runnable action) {
-        cluster.loop().at(t0 + time, action);
+        cluster.loop().at(timelineStart + time, action);
     }
 
     /** Runs the simulation until {@code time} µs after the start of the timeline. */
     public void advanceTo(long time) {
-        cluster.loop().runUntil(t0 + time);
+        cluster.loop().runUntil(timelineStart + time);
     }
 
     /** Runs the simulation until {@code done} is true or the timeout expires, and returns whether it became true. */
@@ -81,12 +81,12 @@ public final class RunContext {
 
     /** Returns a uniformly distributed value in [0, bound), determined by the run's seed. */
     public int nextRandomInt(int bound) {
-        return (int) cluster.random().below(bound, RandomStream.NEMESIS, drawCount++, 0, 0);
+        return (int) cluster.random().below(bound, RandomStream.NEMESIS, randomDrawCount++, 0, 0);
     }
 
     /** Returns a uniformly distributed duration in [0, bound) µs, determined by the run's seed. */
     public long nextRandomMicros(long bound) {
-        return cluster.random().below(bound, RandomStream.NEMESIS, drawCount++, 0, 0);
+        return cluster.random().below(bound, RandomStream.NEMESIS, randomDrawCount++, 0, 0);
     }
 
     /** Formats the time since the start of the timeline as it appears in the run's output. */

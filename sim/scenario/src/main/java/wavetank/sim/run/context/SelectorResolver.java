@@ -70,7 +70,7 @@ public final class SelectorResolver {
             return all.stream()
                     .filter(s -> s.spec().tags().contains(tagged.tag()))
                     .toList();
-        } else if (selector instanceof ServerSelector.ThatServer) {
+        } else if (selector instanceof ServerSelector.PreviousSelection) {
             return lastTargets;
         } else if (selector instanceof ServerSelector.Labeled name) {
             return boundNames.getOrDefault(name.name(), List.of());

@@ -65,7 +65,7 @@ public final class ExpectationEvaluator {
     /** Location of the current expectation in the scenario file. */
     private SourceLocation location = SourceLocation.UNKNOWN;
 
-    private boolean settled;
+    private boolean isAfterConvergence;
 
     public ExpectationEvaluator(
             RunContext context,
@@ -126,15 +126,15 @@ public final class ExpectationEvaluator {
      * Evaluates an expectation after the final wait for the cluster to converge. Lagging replicas get extra time to
      * catch up.
      */
-    public void checkSettled(DeclaredExpectation declared) {
-        settled = true;
+    public void checkAfterConvergence(DeclaredExpectation declared) {
+        isAfterConvergence = true;
         check(declared);
     }
 
     private void check(String text, Expectation expectation) {
         if (expectation instanceof Expectation.NoViolations) {
             record(text, true, "none");
-        } else if (expectation instanceof Expectation.Holds holds) {
+        } else if (expectation instanceof Expectation.ConditionHolds holds) {
             boolean met = conditions.holds(holds.condition());
             record(text, met, met ? "condition is true" : "condition is false");
         } else if (expectation instanceof Expectation.Count count) {
@@ -145,7 +145,7 @@ public final class ExpectationEvaluator {
             checkNewLeaderWithin(text, within);
         } else if (expectation instanceof Expectation.ReplicasEqual equal) {
             checkReplicasEqual(text, equal.stream());
-        } else if (expectation instanceof Expectation.Time time) {
+        } else if (expectation instanceof Expectation.DurationStatistic time) {
             LongList values = samplesOf(time.metric());
             if (values.isEmpty()) {
                 record(text, false, RunResult.NO_DATA_PREFIX + "no samples");
@@ -163,12 +163,12 @@ public final class ExpectationEvaluator {
             checkOutputEquals(text, equals.path());
         } else if (expectation instanceof Expectation.CommandFails fails) {
             checkCommandFails(text, fails);
-        } else if (expectation instanceof Expectation.LostOnlyBefore before) {
-            checkLostOnlyBefore(text, before);
-        } else if (expectation instanceof Expectation.AckedBy ackedBy) {
-            checkAckedBy(text, ackedBy);
-        } else if (expectation instanceof Expectation.InSeeds seeds) {
-            checkInSeeds(text, seeds);
+        } else if (expectation instanceof Expectation.LossLimitedToWindowBeforeFault before) {
+            checkLossWindow(text, before);
+        } else if (expectation instanceof Expectation.AckCountDuringFault ackedBy) {
+            checkAckCountDuringFault(text, ackedBy);
+        } else if (expectation instanceof Expectation.MinimumPassRate seeds) {
+            checkMinPassRate(text, seeds);
         } else {
             record(text, false, "this expectation is not supported");
         }
@@ -196,7 +196,7 @@ public final class ExpectationEvaluator {
         return lostMessages.find().size();
     }
 
-    private void checkAckedBy(String text, Expectation.AckedBy ackedBy) {
+    private void checkAckCountDuringFault(String text, Expectation.AckCountDuringFault ackedBy) {
         Optional<AppliedFault> fault = faults.byId(ackedBy.fault());
         if (fault.isEmpty()) {
             record(text, false, RunResult.NO_DATA_PREFIX + "no fault " + ackedBy.fault());
@@ -213,7 +213,7 @@ public final class ExpectationEvaluator {
      * Checks that every lost message was acknowledged within the given time before the fault or, if the fault powers
      * off several servers one after another, while it was being injected.
      */
-    private void checkLostOnlyBefore(String text, Expectation.LostOnlyBefore before) {
+    private void checkLossWindow(String text, Expectation.LossLimitedToWindowBeforeFault before) {
         Optional<AppliedFault> fault = faults.byId(before.fault());
         if (fault.isEmpty()) {
             record(text, false, RunResult.NO_DATA_PREFIX + "no fault " + before.fault());
@@ -233,7 +233,7 @@ public final class ExpectationEvaluator {
      * Records this run's outcome for an expectation that must hold in a minimum percentage of runs. The percentage is
      * evaluated after all seeds have run.
      */
-    private void checkInSeeds(String text, Expectation.InSeeds seeds) {
+    private void checkMinPassRate(String text, Expectation.MinimumPassRate seeds) {
         requiredPercent = OptionalDouble.of(seeds.percent());
         check(text, seeds.expectation());
         requiredPercent = OptionalDouble.empty();
@@ -264,17 +264,18 @@ public final class ExpectationEvaluator {
      * stopped or stepped down.
      */
     private long electionMicros(ClusterEventLogger.Election election) {
-        if (election.deposed() < 0) {
+        if (election.isolatedLeaderIndex() < 0) {
             return election.leaderlessMicros();
         }
-        SimServer deposed = context.cluster().servers().get(election.deposed());
-        OptionalLong faultTime = faults.lastFaultTime(deposed, election.lostAt());
+        SimServer oldLeader = context.cluster().servers().get(election.isolatedLeaderIndex());
+        OptionalLong faultTime = faults.lastFaultTime(oldLeader, election.leaderLostAt());
         return faultTime.isPresent() ? election.at() - faultTime.getAsLong() : election.leaderlessMicros();
     }
 
     /** Compares the replicas of a stream, first giving a recently restarted replica time to catch up. */
     private void checkReplicasEqual(String text, String stream) {
-        if (!context.await(() -> describeReplicaDifference(stream).isEmpty(), COMMIT_PROPAGATION_TIMEOUT) && settled) {
+        if (!context.await(() -> describeReplicaDifference(stream).isEmpty(), COMMIT_PROPAGATION_TIMEOUT)
+                && isAfterConvergence) {
             context.await(
                     () -> describeReplicaDifference(stream).isEmpty()
                             || !context.inspector().isAnyReplicaBehind(stream),

@@ -39,12 +39,12 @@ final class DiskFaultInjector {
     /** Returns whether the action is a disk fault that can be simulated for its kind of file. */
     static boolean supports(Action action) {
         if (action instanceof Action.IoError error) {
-            return canFail(error.file(), error.operation());
+            return supportsIoError(error.file(), error.operation());
         }
         if (action instanceof Action.LoseFsync lost) {
-            return canFail(lost.file(), DiskOperation.SYNC);
+            return supportsIoError(lost.file(), DiskOperation.SYNC);
         }
-        if (action instanceof Action.Misdirect || action instanceof Action.StaleChunks) {
+        if (action instanceof Action.MisdirectWrites || action instanceof Action.StaleChunks) {
             return ((Action.DiskFault) action).file().isAppendOnly();
         }
         return action instanceof Action.DiskFault || action instanceof Action.SlowDisk;
@@ -54,7 +54,7 @@ final class DiskFaultInjector {
      * Returns whether an I/O error can be simulated for this kind of file and operation. A read error is simulated only
      * for Raft logs: the first record is unreadable at the next start, so the whole log is lost.
      */
-    private static boolean canFail(FileKind file, DiskOperation operation) {
+    private static boolean supportsIoError(FileKind file, DiskOperation operation) {
         return switch (operation) {
             case READ -> file == FileKind.RAFT_LOG;
             case WRITE -> file == FileKind.RAFT_LOG || file == FileKind.VOTE_FILE || file == FileKind.RAFT_SNAPSHOT;
@@ -111,7 +111,7 @@ final class DiskFaultInjector {
         if (action instanceof Action.StaleChunks stale) {
             return new FileCorruption.StaleChunks(stale.chunkBytes(), stale.probability());
         }
-        if (action instanceof Action.Misdirect misdirect) {
+        if (action instanceof Action.MisdirectWrites misdirect) {
             return new FileCorruption.MisdirectedWrites(misdirect.writes());
         }
         assert action instanceof Action.TearTail : action;
@@ -122,7 +122,7 @@ final class DiskFaultInjector {
         switch (file) {
             case MESSAGE_BLOCKS -> disks.corruptMessages(server, corruption);
             case RAFT_LOG -> disks.corruptLogs(server, corruption);
-            case VOTE_FILE -> disks.corruptVotes(server, corruption);
+            case VOTE_FILE -> disks.corruptTermAndVoteFiles(server, corruption);
             case RAFT_SNAPSHOT -> disks.corruptSnapshots(server, group -> !group.equals(MetaGroupFaults.META));
             case META_SNAPSHOT -> disks.corruptSnapshots(server, group -> group.equals(MetaGroupFaults.META));
             case PEERS_FILE -> disks.corruptPeerFiles(server, corruption);

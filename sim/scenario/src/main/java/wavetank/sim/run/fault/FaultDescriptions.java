@@ -79,7 +79,7 @@ public final class FaultDescriptions {
     }
 
     private static String format(Action.Fault action) {
-        if (action instanceof Action.Slow slow) {
+        if (action instanceof Action.SlowLinks slow) {
             return slow.kind() + formatFields(linkFields(slow.latency(), slow.loss(), slow.bandwidth()));
         }
         if (action instanceof Action.SlowDisk slow) {

@@ -36,7 +36,7 @@ public final class FaultInjector {
 
     private final RunContext context;
     private final SimCluster cluster;
-    private final MetaGroupFaults groupFaults;
+    private final MetaGroupFaults metaGroupFaults;
     private final SelectorResolver selectors;
     private final RunOutput output;
     private final NetworkFaultInjector network;
@@ -51,7 +51,7 @@ public final class FaultInjector {
     public FaultInjector(RunContext context, SelectorResolver selectors, RunOutput output) {
         this.context = context;
         this.cluster = context.cluster();
-        this.groupFaults = new MetaGroupFaults(cluster);
+        this.metaGroupFaults = new MetaGroupFaults(cluster);
         this.selectors = selectors;
         this.output = output;
         this.network = new NetworkFaultInjector(context, selectors);
@@ -90,7 +90,7 @@ public final class FaultInjector {
                 || action instanceof Action.Resume
                 || action instanceof Action.Wipe
                 || action instanceof Action.PauseApplies
-                || action instanceof Action.Observe
+                || action instanceof Action.EnterObserverMode
                 || action instanceof Action.FillDisk
                 || action instanceof Action.Overload
                 || action instanceof Action.AddServer
@@ -131,7 +131,8 @@ public final class FaultInjector {
         if (action instanceof Action.Start || action instanceof Action.Wipe) {
             return s -> !s.isRunning();
         }
-        if (action instanceof Action.PowerOff powerOff && powerOff.during().isEmpty()) {
+        if (action instanceof Action.PowerOff powerOff
+                && powerOff.crashTrigger().isEmpty()) {
             return s -> s.state() != ServerState.POWER_OFF;
         }
         if (action instanceof Action.Resume) {
@@ -181,7 +182,7 @@ public final class FaultInjector {
         String names = String.join(", ", servers.stream().map(SimServer::name).toList());
         String targetText = action instanceof Action.ServerAction serverAction
                 ? serverAction.target().text()
-                : action.subject();
+                : action.targetText();
         boolean alreadyNamed = names.equals(targetText) || ("[" + names + "]").equals(targetText);
         String targetSuffix = servers.isEmpty() || alreadyNamed ? "" : " → " + names;
         return new Plan(action.text() + targetSuffix + idSuffix, servers);
@@ -228,15 +229,16 @@ public final class FaultInjector {
     /**
      * Resolves, reports and applies an action. If it is a fault with a duration, also schedules its end.
      *
-     * @param forMicros duration in µs, or empty for the fault's default
+     * @param durationMicros duration in µs, or empty for the fault's default
      * @throws NotApplicableException if the action cannot be applied now
      */
-    public void execute(Action action, OptionalLong forMicros) throws NotApplicableException {
+    public void execute(Action action, OptionalLong durationMicros) throws NotApplicableException {
         Plan plan = plan(action);
         output.onEntry(context.time(), plan.line());
         perform(action, plan);
-        OptionalLong duration =
-                forMicros.isEmpty() && action instanceof Action.Fault fault ? fault.defaultDurationMicros() : forMicros;
+        OptionalLong duration = durationMicros.isEmpty() && action instanceof Action.Fault fault
+                ? fault.defaultDurationMicros()
+                : durationMicros;
         if (duration.isPresent()) {
             lastApplied().filter(AppliedFault::isActive).ifPresent(fault -> cluster.loop()
                     .at(cluster.now() + duration.getAsLong(), () -> undo(fault)));
@@ -286,18 +288,18 @@ public final class FaultInjector {
             return Optional.of(processes.apply(action, fault));
         }
         if (action instanceof Action.Wipe wipe) {
-            servers.forEach(wipe.metaOnly() ? groupFaults::wipeMeta : cluster::wipe);
+            servers.forEach(wipe.metaOnly() ? metaGroupFaults::wipeMeta : cluster::wipe);
             return Optional.empty();
         }
         if (action instanceof Action.PauseApplies) {
-            servers.forEach(s -> groupFaults.pauseApplies(s, true));
+            servers.forEach(s -> metaGroupFaults.setApplyPaused(s, true));
             return Optional.of(
-                    () -> serversWithNoOtherFaultOfKind(fault).forEach(s -> groupFaults.pauseApplies(s, false)));
+                    () -> serversWithNoOtherFaultOfKind(fault).forEach(s -> metaGroupFaults.setApplyPaused(s, false)));
         }
-        if (action instanceof Action.Observe) {
-            servers.forEach(s -> groupFaults.setObserver(s, true));
+        if (action instanceof Action.EnterObserverMode) {
+            servers.forEach(s -> metaGroupFaults.setObserver(s, true));
             return Optional.of(
-                    () -> serversWithNoOtherFaultOfKind(fault).forEach(s -> groupFaults.setObserver(s, false)));
+                    () -> serversWithNoOtherFaultOfKind(fault).forEach(s -> metaGroupFaults.setObserver(s, false)));
         }
         if (action instanceof Action.FillDisk) {
             servers.forEach(s -> cluster.setDiskFull(s, true));
@@ -357,7 +359,7 @@ public final class FaultInjector {
         if (!versions.contains(to)) {
             versions.add(to);
         }
-        server.upgrade(to);
+        server.setNextProfile(to);
         processes.restart(server, Micros.SECOND);
     }
 
@@ -457,9 +459,9 @@ public final class FaultInjector {
      * servers and starts stopped ones.
      *
      * @param excluded servers that keep their state and their faults
-     * @param leaveDown stopped servers that are not started
+     * @param serversToKeepStopped stopped servers that are not started
      */
-    public void undoAll(List<SimServer> excluded, List<SimServer> leaveDown) {
+    public void undoAll(List<SimServer> excluded, List<SimServer> serversToKeepStopped) {
         for (AppliedFault fault : applied) {
             boolean processFault =
                     List.of("kill", "power off", "stop", "lame duck").contains(fault.kind);
@@ -470,7 +472,7 @@ public final class FaultInjector {
         LinkConfigurer.makeReliable(cluster);
         for (SimServer server : cluster.servers()) {
             cluster.crashPoints().disarm(server);
-            if (!excluded.contains(server) && (server.isPaused() || !leaveDown.contains(server))) {
+            if (!excluded.contains(server) && (server.isPaused() || !serversToKeepStopped.contains(server))) {
                 processes.resumeOrStart(server);
             }
         }

@@ -40,7 +40,7 @@ public final class FaultScheduler {
         while (nextIndex < entries.size() && time(entries.get(nextIndex)) == now) {
             TimelineEntry entry = entries.get(nextIndex++);
             try {
-                faults.execute(entry.action().orElseThrow(), entry.forMicros());
+                faults.execute(entry.action().orElseThrow(), entry.faultDurationMicros());
             } catch (FaultInjector.NotApplicableException e) {
                 output.onClusterEvent(context.time(), "skipped: " + e.getMessage());
             }

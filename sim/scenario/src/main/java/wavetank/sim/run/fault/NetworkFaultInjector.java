@@ -57,7 +57,7 @@ final class NetworkFaultInjector {
     private final List<DropRule> dropRules = new ArrayList<>();
 
     /** Number of random values drawn so far to decide whether to drop a message. */
-    private long dropDraws;
+    private long dropDrawCount;
 
     NetworkFaultInjector(RunContext context, SelectorResolver selectors) {
         this.context = context;
@@ -73,7 +73,7 @@ final class NetworkFaultInjector {
         return action instanceof Action.Partition
                 || action instanceof Action.Isolate
                 || action instanceof Action.CutGateway
-                || action instanceof Action.Slow
+                || action instanceof Action.SlowLinks
                 || action instanceof Action.Clog
                 || action instanceof Action.Swizzle
                 || action instanceof Action.Drop;
@@ -94,7 +94,7 @@ final class NetworkFaultInjector {
             return PartitionResolver.linksBetween(
                     inCluster(gateway.from()), inCluster(gateway.to()), gateway.direction());
         }
-        if (action instanceof Action.Slow slow) {
+        if (action instanceof Action.SlowLinks slow) {
             return partitions.resolveLinks(slow.links());
         }
         if (action instanceof Action.Drop drop) {
@@ -102,7 +102,7 @@ final class NetworkFaultInjector {
                     selectors.resolve(drop.from()), selectors.resolve(drop.to()), Direction.FROM);
         }
         return action instanceof Action.Clog || action instanceof Action.Swizzle
-                ? partitions.linksTouching(servers)
+                ? partitions.linksToOrFrom(servers)
                 : List.of();
     }
 
@@ -122,7 +122,7 @@ final class NetworkFaultInjector {
         if (action instanceof Action.CutGateway) {
             return cut(links, PartitionMode.BLACKHOLE);
         }
-        if (action instanceof Action.Slow slow) {
+        if (action instanceof Action.SlowLinks slow) {
             return slowLinks.slow(links, slow);
         }
         if (action instanceof Action.Clog) {
@@ -142,16 +142,16 @@ final class NetworkFaultInjector {
         return cluster.servers().stream().filter(s -> s.cluster().equals(name)).toList();
     }
 
-    private Runnable cut(List<DirectedLink> pairs, PartitionMode mode) {
-        pairs.forEach(p -> links.cut(p.from(), p.to()));
+    private Runnable cut(List<DirectedLink> directedLinks, PartitionMode mode) {
+        directedLinks.forEach(p -> links.cut(p.from(), p.to()));
         if (mode == PartitionMode.RESET) {
-            pairs.forEach(p -> links.reset(p.from(), p.to()));
+            directedLinks.forEach(p -> links.reset(p.from(), p.to()));
         }
-        return healAction(pairs);
+        return healAction(directedLinks);
     }
 
-    private Runnable healAction(List<DirectedLink> pairs) {
-        return () -> pairs.forEach(p -> links.heal(p.from(), p.to()));
+    private Runnable healAction(List<DirectedLink> directedLinks) {
+        return () -> directedLinks.forEach(p -> links.heal(p.from(), p.to()));
     }
 
     private static Runnable runBoth(Runnable one, Runnable other) {
@@ -178,9 +178,9 @@ final class NetworkFaultInjector {
     }
 
     /** Delays all messages on the links, without dropping any, until the returned action runs. */
-    private Runnable clog(List<DirectedLink> pairs) {
-        pairs.forEach(p -> links.clog(p.from(), p.to()));
-        return healAction(pairs);
+    private Runnable clog(List<DirectedLink> directedLinks) {
+        directedLinks.forEach(p -> links.clog(p.from(), p.to()));
+        return healAction(directedLinks);
     }
 
     /**
@@ -196,7 +196,7 @@ final class NetworkFaultInjector {
             long healAt = cluster.now() + windowMicros + context.nextRandomMicros(windowMicros);
             cluster.loop().at(clogAt, () -> {
                 if (!ended[0]) {
-                    Runnable undo = clog(partitions.linksTouching(List.of(server)));
+                    Runnable undo = clog(partitions.linksToOrFrom(List.of(server)));
                     undoActions.add(undo);
                     cluster.loop().at(healAt, () -> undoOnce(undoActions, undo));
                 }
@@ -214,9 +214,9 @@ final class NetworkFaultInjector {
         }
     }
 
-    private Runnable drop(Action.Drop drop, List<DirectedLink> pairs) {
+    private Runnable drop(Action.Drop drop, List<DirectedLink> directedLinks) {
         Set<MessageKind> kinds = EnumSet.copyOf(drop.messages());
-        DropRule rule = new DropRule(kinds, pairs, drop.probability());
+        DropRule rule = new DropRule(kinds, directedLinks, drop.probability());
         dropRules.add(rule);
         links.setRaftMessageFilter((now, message) -> isDropped(kindOf(message), message.from, message.to));
         links.setServiceMessageFilter((kind, from, to) -> isDropped(MessageKind.valueOf(kind.name()), from, to));
@@ -254,7 +254,7 @@ final class NetworkFaultInjector {
     private boolean isDropped(MessageKind kind, int from, int to) {
         for (DropRule rule : dropRules) {
             if (rule.matches(kind, from, to)
-                    && cluster.random().unit(RandomStream.LOSS, -1, dropDraws++, 0) < rule.probability) {
+                    && cluster.random().uniformDouble(RandomStream.LOSS, -1, dropDrawCount++, 0) < rule.probability) {
                 return true;
             }
         }

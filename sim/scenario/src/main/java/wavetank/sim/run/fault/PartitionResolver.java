@@ -112,7 +112,7 @@ final class PartitionResolver {
     }
 
     /** Returns all links to or from these servers, including the links among them. */
-    List<DirectedLink> linksTouching(List<SimServer> servers) {
+    List<DirectedLink> linksToOrFrom(List<SimServer> servers) {
         List<DirectedLink> result = new ArrayList<>();
         for (SimServer from : context.cluster().servers()) {
             for (SimServer to : context.cluster().servers()) {
@@ -127,7 +127,7 @@ final class PartitionResolver {
     /** Returns the links that a {@code slow} fault names. */
     List<DirectedLink> resolveLinks(LinkSelector links) {
         if (links instanceof LinkSelector.OfServers ofServers) {
-            return linksTouching(selectors.resolve(ofServers.servers()));
+            return linksToOrFrom(selectors.resolve(ofServers.servers()));
         }
         LinkSelector.Single link = (LinkSelector.Single) links;
         List<DirectedLink> result = new ArrayList<>();

@@ -11,7 +11,7 @@ import wavetank.sim.cluster.SimServer;
  */
 final class PingLossMonitor {
     /** Maximum number of pings without a pong (NATS {@code DEFAULT_PING_MAX_OUT}). */
-    private static final int MAX_PINGS_OUT = 2;
+    private static final int MAX_OUTSTANDING_PINGS = 2;
 
     /** Delay in µs before a server reconnects (NATS {@code reConnectToRoute}). */
     private static final long RECONNECT_DELAY = Micros.SECOND;
@@ -50,11 +50,11 @@ final class PingLossMonitor {
         }
         if (!cluster.isConnected(from, to)) {
             pingsOutstanding = 0;
-        } else if (pingsOutstanding == MAX_PINGS_OUT) {
+        } else if (pingsOutstanding == MAX_OUTSTANDING_PINGS) {
             pingsOutstanding = 0;
             cluster.linkFaults().reset(from, to);
             cluster.loop().at(cluster.now() + RECONNECT_DELAY, () -> cluster.linkFaults()
-                    .redial(from, to));
+                    .reconnect(from, to));
         } else {
             pingsOutstanding = isLost.getAsBoolean() ? pingsOutstanding + 1 : 0;
         }

@@ -47,10 +47,10 @@ final class ProcessFaultInjector {
     /** Injects the fault and returns the action that undoes it. */
     Runnable apply(Action action, AppliedFault fault) {
         if (action instanceof Action.Kill kill) {
-            return haltServers(fault, kill.during(), server -> halt(fault, server, cluster::kill));
+            return haltServers(fault, kill.crashTrigger(), server -> halt(fault, server, cluster::kill));
         }
         if (action instanceof Action.PowerOff powerOff) {
-            return haltServers(fault, powerOff.during(), server -> powerOff(fault, server, powerOff));
+            return haltServers(fault, powerOff.crashTrigger(), server -> powerOff(fault, server, powerOff));
         }
         if (action instanceof Action.Stop) {
             return haltServers(fault, cluster::stop);
@@ -98,14 +98,14 @@ final class ProcessFaultInjector {
     }
 
     private void halt(AppliedFault fault, SimServer server, Consumer<SimServer> haltAction) {
-        release(server);
+        detachFromFaults(server);
         restartOnResume.remove(server);
         fault.markHalted(server);
         haltAction.accept(server);
     }
 
     /** Detaches the server from earlier process faults, so that undoing them no longer affects it. */
-    private void release(SimServer server) {
+    private void detachFromFaults(SimServer server) {
         faults.forEach(fault -> fault.release(server, cluster.now()));
     }
 
@@ -149,7 +149,7 @@ final class ProcessFaultInjector {
     }
 
     void resumeOrStart(SimServer server) {
-        release(server);
+        detachFromFaults(server);
         if (server.isPaused()) {
             cluster.resume(server);
             if (restartOnResume.remove(server)) {
@@ -170,7 +170,7 @@ final class ProcessFaultInjector {
      * that.
      */
     void start(SimServer server, long extraRecoveryMicros) {
-        release(server);
+        detachFromFaults(server);
         long recoveryMicros = disks.recoveryReadMicros(server) + extraRecoveryMicros;
         if (recoveryMicros == 0) {
             cluster.start(server);
@@ -180,7 +180,7 @@ final class ProcessFaultInjector {
     }
 
     void restart(SimServer server, long downMicros) {
-        release(server);
+        detachFromFaults(server);
         if (server.isRunning() && !isShuttingDown(server)) {
             cluster.stop(server);
         }

@@ -31,10 +31,10 @@ final class SlowLinkInjector {
     /** One active {@code slow} fault. Compared by identity. */
     private static final class SlowFault {
         final List<PartitionResolver.DirectedLink> links;
-        final Action.Slow fault;
+        final Action.SlowLinks fault;
         final Optional<Latency> latency;
 
-        SlowFault(List<PartitionResolver.DirectedLink> links, Action.Slow fault) {
+        SlowFault(List<PartitionResolver.DirectedLink> links, Action.SlowLinks fault) {
             this.links = links;
             this.fault = fault;
             this.latency = fault.latency().map(ClusterSpecFactory::toLatencyTable);
@@ -53,7 +53,7 @@ final class SlowLinkInjector {
     }
 
     /** Slows the links and returns the action that undoes it. */
-    Runnable slow(List<PartitionResolver.DirectedLink> links, Action.Slow fault) {
+    Runnable slow(List<PartitionResolver.DirectedLink> links, Action.SlowLinks fault) {
         SlowFault slowFault = new SlowFault(links, fault);
         for (PartitionResolver.DirectedLink link : links) {
             if (baselines.stream().noneMatch(baseline -> baseline.link().equals(link))) {

@@ -38,7 +38,7 @@ public final class ConvergenceCheck {
     private final SelectorResolver selectors;
     private final FaultInjector faults;
     private final ViolationPolicy violationPolicy;
-    private long unexpectedCount;
+    private long unexpectedMessageCount;
 
     public ConvergenceCheck(
             RunContext context, SelectorResolver selectors, FaultInjector faults, ViolationPolicy violationPolicy) {
@@ -49,8 +49,8 @@ public final class ConvergenceCheck {
     }
 
     /** Returns the number of messages that are stored at the end of the run although no client published them. */
-    public long unexpectedCount() {
-        return unexpectedCount;
+    public long unexpectedMessageCount() {
+        return unexpectedMessageCount;
     }
 
     public void run() {
@@ -77,7 +77,7 @@ public final class ConvergenceCheck {
         }
         if (violationPolicy.isEnabled()) {
             context.await(violationPolicy.jetStreamChecker()::hasConverged, CLEANUP_TIMEOUT);
-            unexpectedCount = violationPolicy.jetStreamChecker().checkFinalState();
+            unexpectedMessageCount = violationPolicy.jetStreamChecker().checkFinalState();
         }
     }
 

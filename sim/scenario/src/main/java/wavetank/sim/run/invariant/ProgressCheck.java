@@ -200,7 +200,7 @@ public final class ProgressCheck {
         return config.isPull()
                 && !atMaxAckPending
                 && !pausedOrNotStarted
-                && node.state().deliveredStream() <= lastSeq
+                && node.state().deliveredStreamSeq() <= lastSeq
                 && config.priorityGroups().isEmpty()
                 && config.replayPolicy() == ReplayPolicy.INSTANT;
     }

@@ -52,7 +52,7 @@ public final class ViolationPolicy {
         this.context = context;
         this.skipped = checksEnabled ? skippedInvariants(context.scenario()) : EnumSet.allOf(Invariant.class);
         CheckerConfig config = new CheckerConfig(
-                context.cluster().names(),
+                context.cluster().serverNames(),
                 faults.versions(),
                 skipped,
                 context.scenario().checks().every(),
@@ -135,10 +135,10 @@ public final class ViolationPolicy {
      * messages survive" invariant ({@link Invariant#D2}).
      */
     private static boolean allowsLoss(Expectation expectation) {
-        if (expectation instanceof Expectation.InSeeds seeds) {
+        if (expectation instanceof Expectation.MinimumPassRate seeds) {
             return allowsLoss(seeds.expectation());
         }
-        return expectation instanceof Expectation.LostOnlyBefore
+        return expectation instanceof Expectation.LossLimitedToWindowBeforeFault
                 || (expectation instanceof Expectation.Count count
                         && count.metric() == Expectation.CountMetric.LOST
                         && count.comparison().allowsMoreThan(0));

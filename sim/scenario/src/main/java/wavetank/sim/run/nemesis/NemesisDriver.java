@@ -64,21 +64,21 @@ public final class NemesisDriver {
             inject(cutGateway(random));
             return;
         }
-        List<SimServer> victims = pickVictims(random);
-        if (!victims.isEmpty()) {
+        List<SimServer> targets = pickTargets(random);
+        if (!targets.isEmpty()) {
             List<ServerSelector> names = new ArrayList<>();
-            victims.forEach(victim -> names.add(new ServerSelector.Server(victim.name())));
+            targets.forEach(target -> names.add(new ServerSelector.Server(target.name())));
             ServerSelector selector = names.size() == 1 ? names.get(0) : new ServerSelector.Union(names);
-            NemesisActions.actions(scheduled.fault(), selector, spec.recoverMicros(), random)
+            NemesisActions.actions(scheduled.fault(), selector, spec.faultDurationMicros(), random)
                     .forEach(this::inject);
-            victims.forEach(victim -> faultyUntil[victim.index()] = context.time() + spec.recoverMicros());
+            targets.forEach(target -> faultyUntil[target.index()] = context.time() + spec.faultDurationMicros());
         }
     }
 
     private void inject(Action action) {
         try {
-            faults.execute(action, OptionalLong.of(spec.recoverMicros()));
-            injected.add(TimelineEntry.fault(context.time(), action, spec.recoverMicros()));
+            faults.execute(action, OptionalLong.of(spec.faultDurationMicros()));
+            injected.add(TimelineEntry.fault(context.time(), action, spec.faultDurationMicros()));
         } catch (FaultInjector.NotApplicableException e) {
             output.onClusterEvent(context.time(), "skipped: " + e.getMessage());
         }
@@ -105,7 +105,7 @@ public final class NemesisDriver {
      * Picks healthy servers for a randomly chosen scope (one, a minority or a majority), without exceeding the limit on
      * servers that are faulty at the same time.
      */
-    private List<SimServer> pickVictims(IntUnaryOperator random) {
+    private List<SimServer> pickTargets(IntUnaryOperator random) {
         List<SimServer> healthy = new ArrayList<>();
         int faultyCount = 0;
         for (SimServer server : context.cluster().servers()) {

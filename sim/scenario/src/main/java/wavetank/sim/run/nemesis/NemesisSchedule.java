@@ -31,16 +31,16 @@ final class NemesisSchedule {
     private static final long ENABLED_FAULTS_KEY = -1;
 
     private static final long RATE_KEY = -2;
-    private static final long CALM_PERIOD_KEY = -3;
+    private static final long FAULT_FREE_PERIOD_KEY = -3;
     private static final long PERIOD_FAULTS_KEY = -4;
     private static final long GAP_KEY = -5;
     private static final long FAULT_KIND_KEY = -6;
     private static final long PARAMETER_KEY = -7;
 
-    private static final double CALM_PROBABILITY = 0.25;
+    private static final double FAULT_FREE_PERIOD_PROBABILITY = 0.25;
 
     /** With {@code swarm}, each rate is between 2⁻³ and 2³ times the configured rate. */
-    private static final double RATE_SPREAD = 3;
+    private static final double MAX_RATE_EXPONENT = 3;
 
     private final NemesisSpec spec;
     private final RandomSource random;
@@ -59,7 +59,7 @@ final class NemesisSchedule {
         this.spec = spec;
         this.random = random;
         this.until = until;
-        this.at = spec.quietMicros();
+        this.at = spec.initialDelayMicros();
         this.faults = spec.swarm() ? randomSubset(spec.faults(), ENABLED_FAULTS_KEY, 0) : spec.faults();
     }
 
@@ -69,8 +69,8 @@ final class NemesisSchedule {
      */
     Optional<ScheduledFault> next() {
         while (at < until) {
-            long period = at / spec.stableMicros();
-            long end = (period + 1) * spec.stableMicros();
+            long period = at / spec.swarmPeriodMicros();
+            long end = (period + 1) * spec.swarmPeriodMicros();
             List<NemesisSpec.FaultType> active = activeFaults(period);
             long gap = active.isEmpty() ? end : nextGap(active);
             if (at + gap < Math.min(end, until)) {
@@ -91,8 +91,9 @@ final class NemesisSchedule {
         if (!spec.swarm()) {
             return faults;
         }
-        boolean calm = random.unit(RandomStream.NEMESIS, CALM_PERIOD_KEY, period, 0) < CALM_PROBABILITY;
-        return calm ? List.of() : randomSubset(faults, PERIOD_FAULTS_KEY, period);
+        boolean faultFree = random.uniformDouble(RandomStream.NEMESIS, FAULT_FREE_PERIOD_KEY, period, 0)
+                < FAULT_FREE_PERIOD_PROBABILITY;
+        return faultFree ? List.of() : randomSubset(faults, PERIOD_FAULTS_KEY, period);
     }
 
     /** Returns a uniformly chosen non-empty subset. */
@@ -109,33 +110,34 @@ final class NemesisSchedule {
         return chosen;
     }
 
-    private double rate(NemesisSpec.FaultType fault) {
+    private double relativeRate(NemesisSpec.FaultType fault) {
         double uniform = spec.swarm()
                 ? 2
-                                * random.unit(
+                                * random.uniformDouble(
                                         RandomStream.NEMESIS,
                                         RATE_KEY,
                                         fault.keyword().hashCode(),
                                         0)
                         - 1
                 : 0;
-        return StrictMath.pow(2, RATE_SPREAD * uniform);
+        return StrictMath.pow(2, MAX_RATE_EXPONENT * uniform);
     }
 
-    private double totalRate(List<NemesisSpec.FaultType> active) {
-        return active.stream().mapToDouble(this::rate).sum();
+    private double totalRelativeRate(List<NemesisSpec.FaultType> active) {
+        return active.stream().mapToDouble(this::relativeRate).sum();
     }
 
     private long nextGap(List<NemesisSpec.FaultType> active) {
-        double mean = spec.everyMicros() * active.size() / totalRate(active);
-        double uniform = random.unit(RandomStream.NEMESIS, GAP_KEY, gapCount++, 0);
+        double mean = spec.meanIntervalMicros() * active.size() / totalRelativeRate(active);
+        double uniform = random.uniformDouble(RandomStream.NEMESIS, GAP_KEY, gapCount++, 0);
         return 1 + (long) (-mean * StrictMath.log(1 - uniform));
     }
 
     private NemesisSpec.FaultType pickFault(List<NemesisSpec.FaultType> active, long faultNumber) {
-        double remaining = random.unit(RandomStream.NEMESIS, FAULT_KIND_KEY, faultNumber, 0) * totalRate(active);
+        double remaining =
+                random.uniformDouble(RandomStream.NEMESIS, FAULT_KIND_KEY, faultNumber, 0) * totalRelativeRate(active);
         for (NemesisSpec.FaultType fault : active) {
-            remaining -= rate(fault);
+            remaining -= relativeRate(fault);
             if (remaining < 0) {
                 return fault;
             }

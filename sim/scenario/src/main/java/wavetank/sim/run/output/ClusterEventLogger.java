@@ -33,15 +33,20 @@ public final class ClusterEventLogger implements ClusterObserver {
      *
      * @param at virtual time in µs
      * @param leaderlessMicros time without a leader in µs, or -1 if unknown
-     * @param deposed index of the previous leader if it kept running but lost contact with a quorum; -1 if it
+     * @param isolatedLeaderIndex index of the previous leader if it kept running but lost contact with a quorum; -1 if it
      *     stopped or stepped down for another reason
      * @param lastQuorumContact virtual time (µs) of the previous leader's last contact with a quorum, or
      *     {@link Micros#NEVER} if unknown
      */
     public record Election(
-            GroupRef group, String leader, long at, long leaderlessMicros, int deposed, long lastQuorumContact) {
+            GroupRef group,
+            String leader,
+            long at,
+            long leaderlessMicros,
+            int isolatedLeaderIndex,
+            long lastQuorumContact) {
         /** Returns an upper bound for the virtual time (µs) at which the group lost its previous leader. */
-        public long lostAt() {
+        public long leaderLostAt() {
             long leaderlessSince = at - Math.max(0, leaderlessMicros);
             return lastQuorumContact == Micros.NEVER
                     ? leaderlessSince
@@ -53,10 +58,10 @@ public final class ClusterEventLogger implements ClusterObserver {
     private static final class GroupState {
         int leader = NO_SERVER;
         long leaderlessSince = -1;
-        int deposed = NO_SERVER;
-        long quorumContactAt = Micros.NEVER;
+        int isolatedLeaderIndex = NO_SERVER;
+        long lastQuorumContactAt = Micros.NEVER;
         /** Virtual time (µs) at which each peer that is still catching up was added, by server index. */
-        final SortedMap<Integer, Long> joining = new TreeMap<>();
+        final SortedMap<Integer, Long> joiningPeerCount = new TreeMap<>();
 
         List<Integer> peers = List.of();
     }
@@ -79,7 +84,7 @@ public final class ClusterEventLogger implements ClusterObserver {
     private boolean metaMayHaveChanged = true;
 
     /** Number of added peers, in all groups, that have not caught up yet. */
-    private int joining;
+    private int joiningPeerCount;
 
     public ClusterEventLogger(RunContext context, RunOutput output) {
         this.context = context;
@@ -111,34 +116,36 @@ public final class ClusterEventLogger implements ClusterObserver {
         if (!leader) {
             if (groupState.leader == server) {
                 markLeaderless(groupState, now);
-                groupState.quorumContactAt = lastQuorumContact(group, server);
-                groupState.deposed = isCutOff(group, server) ? server : NO_SERVER;
+                groupState.lastQuorumContactAt = lastQuorumContact(group, server);
+                groupState.isolatedLeaderIndex = hasLostQuorumContact(group, server) ? server : NO_SERVER;
             }
             return;
         }
-        int deposed = groupState.leader == NO_SERVER ? groupState.deposed : groupState.leader;
-        long quorumContactAt = groupState.leader == NO_SERVER
-                ? groupState.quorumContactAt
+        int isolatedLeaderIndex = groupState.leader == NO_SERVER ? groupState.isolatedLeaderIndex : groupState.leader;
+        long lastQuorumContactAt = groupState.leader == NO_SERVER
+                ? groupState.lastQuorumContactAt
                 : lastQuorumContact(group, groupState.leader);
         long leaderlessMicros = groupState.leaderlessSince < 0 ? -1 : now - groupState.leaderlessSince;
         groupState.leader = server;
         groupState.leaderlessSince = -1;
         if (context.hasStarted()) {
-            groupOf(group).ifPresent(g -> logElection(g, server, term, leaderlessMicros, deposed, quorumContactAt));
+            groupOf(group)
+                    .ifPresent(g ->
+                            logElection(g, server, term, leaderlessMicros, isolatedLeaderIndex, lastQuorumContactAt));
         }
     }
 
     private static void markLeaderless(GroupState groupState, long now) {
         groupState.leader = NO_SERVER;
         groupState.leaderlessSince = now;
-        groupState.deposed = NO_SERVER;
+        groupState.isolatedLeaderIndex = NO_SERVER;
     }
 
     /**
      * Returns whether a leader that is stepping down has had no recent contact with a quorum. This is false for a
      * leadership transfer and for a step-down caused by a returning peer's higher term.
      */
-    private boolean isCutOff(String raftGroup, int leader) {
+    private boolean hasLostQuorumContact(String raftGroup, int leader) {
         RaftView view = view(leader, raftGroup);
         if (view == null) {
             return false;
@@ -174,9 +181,15 @@ public final class ClusterEventLogger implements ClusterObserver {
     }
 
     private void logElection(
-            GroupRef group, int server, long term, long leaderlessMicros, int deposed, long quorumContactAt) {
+            GroupRef group,
+            int server,
+            long term,
+            long leaderlessMicros,
+            int isolatedLeaderIndex,
+            long lastQuorumContactAt) {
         String name = displayName(server);
-        elections.add(new Election(group, name, context.cluster().now(), leaderlessMicros, deposed, quorumContactAt));
+        elections.add(new Election(
+                group, name, context.cluster().now(), leaderlessMicros, isolatedLeaderIndex, lastQuorumContactAt));
         List<String> details = new ArrayList<>();
         if (leaderlessMicros >= 0) {
             details.add("leaderless " + DurationFormat.formatSeconds(leaderlessMicros));
@@ -218,7 +231,7 @@ public final class ClusterEventLogger implements ClusterObserver {
             metaMayHaveChanged = false;
             checkAssignments();
         }
-        if (joining > 0) {
+        if (joiningPeerCount > 0) {
             checkJoiningPeers();
         }
     }
@@ -257,8 +270,8 @@ public final class ClusterEventLogger implements ClusterObserver {
         for (int peer : peers) {
             if (!previousPeers.contains(peer)) {
                 added.add(displayName(peer));
-                groupState.joining.put(peer, context.cluster().now());
-                joining++;
+                groupState.joiningPeerCount.put(peer, context.cluster().now());
+                joiningPeerCount++;
             }
         }
         if (added.isEmpty() && !removed.isEmpty()) {
@@ -272,20 +285,20 @@ public final class ClusterEventLogger implements ClusterObserver {
     private void checkJoiningPeers() {
         for (Map.Entry<String, GroupState> entry : groups.entrySet()) {
             GroupState groupState = entry.getValue();
-            if (!groupState.joining.isEmpty()) {
+            if (!groupState.joiningPeerCount.isEmpty()) {
                 groupOf(entry.getKey()).ifPresent(group -> checkJoiningPeers(group, groupState));
             }
         }
     }
 
     private void checkJoiningPeers(GroupRef group, GroupState groupState) {
-        for (int peer : List.copyOf(groupState.joining.keySet())) {
+        for (int peer : List.copyOf(groupState.joiningPeerCount.keySet())) {
             if (!groupState.peers.contains(peer)) {
-                groupState.joining.remove(peer);
-                joining--;
+                groupState.joiningPeerCount.remove(peer);
+                joiningPeerCount--;
             } else if (context.inspector().isCurrent(group, peer)) {
-                long joinedAt = groupState.joining.remove(peer);
-                joining--;
+                long joinedAt = groupState.joiningPeerCount.remove(peer);
+                joiningPeerCount--;
                 catchUpTimes.add(context.cluster().now() - joinedAt);
                 log(group.text() + ": " + displayName(peer) + " caught up in "
                         + DurationFormat.formatSeconds(context.cluster().now() - joinedAt));

@@ -117,7 +117,8 @@ final class ConsumeWorkload implements WorkloadDriver, ResponseListener {
 
     private void acknowledge(Delivery delivery) {
         SimClient client = connection.currentOrNull();
-        double draw = context.cluster().random().unit(RandomStream.CLIENT, delivery.streamSeq(), receivedCount, 0);
+        double draw =
+                context.cluster().random().uniformDouble(RandomStream.CLIENT, delivery.streamSeq(), receivedCount, 0);
         if (client != null && draw < spec.ackFraction()) {
             client.publish(delivery.reply(), Headers.NONE, Payload.of("+ACK"));
         }

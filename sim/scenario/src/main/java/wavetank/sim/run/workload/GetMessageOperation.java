@@ -34,7 +34,7 @@ final class GetMessageOperation implements PeriodicWorkload.Operation {
      * The API subject for get requests, by client ID. A client has an entry once it has received the stream's
      * configuration. The map is never iterated, so its order does not affect determinism.
      */
-    private final Map<Long, String> subjects = new HashMap<>();
+    private final Map<Long, String> requestSubjectsByClientId = new HashMap<>();
 
     /** The highest sequence that any client has read. */
     private long highestSeq;
@@ -47,7 +47,7 @@ final class GetMessageOperation implements PeriodicWorkload.Operation {
 
     @Override
     public void execute(SimClient client, long number) {
-        @Nullable String subject = subjects.get(client.id());
+        @Nullable String subject = requestSubjectsByClientId.get(client.id());
         if (subject == null) {
             api.request(
                     client,
@@ -62,7 +62,8 @@ final class GetMessageOperation implements PeriodicWorkload.Operation {
     private void onStreamInfo(SimClient client, ApiResponse response) {
         if (response instanceof ApiResponse.Stream stream) {
             boolean direct = stream.info().config().allowDirect();
-            subjects.put(client.id(), (direct ? "$JS.API.DIRECT.GET." : "$JS.API.STREAM.MSG.GET.") + spec.stream());
+            requestSubjectsByClientId.put(
+                    client.id(), (direct ? "$JS.API.DIRECT.GET." : "$JS.API.STREAM.MSG.GET.") + spec.stream());
         }
     }
 

@@ -87,7 +87,7 @@ public final class PublishWorkload implements WorkloadDriver {
         long requestId;
 
         @Nullable
-        SimClient sentBy;
+        SimClient sendingClient;
 
         boolean finished;
 
@@ -117,14 +117,14 @@ public final class PublishWorkload implements WorkloadDriver {
         }
 
         void write(SimClient client) {
-            sentBy = client;
+            sendingClient = client;
             Headers headers = Headers.of("Nats-Msg-Id", spec.name() + "-" + id);
-            requestId = client.request(spec.to(), headers, Payload.sized(id, spec.sizeBytes()), this);
+            requestId = client.request(spec.subject(), headers, Payload.sized(id, spec.sizeBytes()), this);
         }
 
         private void retryOrFail() {
             cancelRequest();
-            if (attempts > spec.retry()) {
+            if (attempts > spec.maxRetries()) {
                 finished = true;
                 inFlightCount--;
                 errorCount++;
@@ -139,10 +139,10 @@ public final class PublishWorkload implements WorkloadDriver {
         }
 
         private void cancelRequest() {
-            SimClient client = sentBy;
+            SimClient client = sendingClient;
             if (client != null) {
                 client.cancelRequest(requestId);
-                sentBy = null;
+                sendingClient = null;
             }
             publisher.buffered.remove(this);
         }

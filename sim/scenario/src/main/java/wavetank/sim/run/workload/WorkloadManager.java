@@ -41,7 +41,7 @@ public final class WorkloadManager {
                     context, delete, delete.rate(), 1, "cleaner", new DeleteMessageOperation(context, delete));
         } else if (workload instanceof WorkloadSpec.Purge purge) {
             return new PeriodicWorkload(
-                    context, purge, new Rate(1, purge.everyMicros()), 1, "cleaner", purgeOperation(purge));
+                    context, purge, new Rate(1, purge.intervalMicros()), 1, "cleaner", purgeOperation(purge));
         }
         throw new AssertionError(workload);
     }

@@ -21,7 +21,7 @@ final class AccountReader {
     private final ConfWarnings warnings;
 
     /** Location of each user seen so far, by name. */
-    private final Map<String, ConfLocation> users = new LinkedHashMap<>();
+    private final Map<String, ConfLocation> userLocations = new LinkedHashMap<>();
 
     AccountReader(ConfWarnings warnings) {
         this.warnings = warnings;
@@ -75,7 +75,7 @@ final class AccountReader {
         if (value instanceof ListValue items) {
             return items.values().stream().map(this::readNameOnlyAccount).toList();
         }
-        ConfType.BLOCK.require("accounts", value);
+        ConfType.BLOCK.checkValue("accounts", value);
         List<AccountSpec> accounts = new ArrayList<>();
         for (Field field : ((Block) value).fields().values()) {
             if (!field.isVariable()) {
@@ -86,7 +86,7 @@ final class AccountReader {
     }
 
     private AccountSpec readNameOnlyAccount(ConfValue value) {
-        ConfType.STRING.require("accounts", value);
+        ConfType.STRING.checkValue("accounts", value);
         return new AccountSpec(
                 validateName(((StringValue) value).text(), value.location()),
                 List.of(),
@@ -107,7 +107,7 @@ final class AccountReader {
 
     private AccountSpec readAccount(Field field) {
         String name = validateName(field.name(), field.location());
-        ConfType.BLOCK.require(name, field.value());
+        ConfType.BLOCK.checkValue(name, field.value());
         SectionValues account = ConfSchema.ACCOUNT.read((Block) field.value(), warnings);
         Optional<ConfValue> jetStream = account.find("jetstream");
         boolean enabled = jetStream
@@ -160,7 +160,7 @@ final class AccountReader {
         List<ConfValue> values =
                 section.find("users").map(v -> ((ListValue) v).values()).orElse(List.of());
         for (ConfValue value : values) {
-            ConfType.BLOCK.require("users", value);
+            ConfType.BLOCK.checkValue("users", value);
             SectionValues user = ConfSchema.USER.read((Block) value, warnings);
             if (user.find("nkey").isPresent()) {
                 warnings.add(
@@ -178,7 +178,7 @@ final class AccountReader {
     private AccountSpec.User readUser(SectionValues section) {
         String name = section.string("user").orElseThrow();
         ConfLocation location = section.location("user");
-        ConfLocation previous = users.putIfAbsent(name, location);
+        ConfLocation previous = userLocations.putIfAbsent(name, location);
         if (name.isBlank()) {
             throw location.error("the user name must not be empty");
         }

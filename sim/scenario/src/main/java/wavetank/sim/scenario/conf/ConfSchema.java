@@ -21,8 +21,8 @@ import java.util.List;
  */
 final class ConfSchema {
     private static final String NO_TLS = "connections are plain TCP";
-    private static final String NO_LIMIT = "the limit is not enforced";
-    private static final String NO_PERMISSIONS = "all users may publish and subscribe to all subjects";
+    private static final String LIMIT_NOT_ENFORCED = "the limit is not enforced";
+    private static final String PERMISSIONS_NOT_ENFORCED = "all users may publish and subscribe to all subjects";
     private static final String NO_IMPORTS = "accounts are fully isolated";
     private static final String PASSWORD_ONLY = "only password authentication is supported";
     private static final String USES_DEFAULT = "the default applies";
@@ -65,8 +65,8 @@ final class ConfSchema {
             .notSimulated(BLOCK, "all servers share one JetStream domain", "default_js_domain")
             .notSimulated(ANY, USES_DEFAULT, "feature_flags", "no_header_support", "no_fast_producer_stall")
             .notSimulated(INTEGER, USES_DEFAULT, "max_payload", "max_pending", "max_control_line", "ping_max")
-            .notSimulated(INTEGER, NO_LIMIT, "max_connections|max_conn", "max_subscriptions|max_subs")
-            .notSimulated(INTEGER, NO_LIMIT, "max_sub_tokens|max_subscription_tokens")
+            .notSimulated(INTEGER, LIMIT_NOT_ENFORCED, "max_connections|max_conn", "max_subscriptions|max_subs")
+            .notSimulated(INTEGER, LIMIT_NOT_ENFORCED, "max_sub_tokens|max_subscription_tokens")
             .notSimulated(DURATION, USES_DEFAULT, "write_deadline")
             .notSimulated(STRING, USES_DEFAULT, "write_timeout");
 
@@ -127,8 +127,8 @@ final class ConfSchema {
 
     static final ConfSection LIMITS = new ConfSection("jetstream limits")
             .simulated(INTEGER, "max_ha_assets")
-            .notSimulated(INTEGER, NO_LIMIT, "max_ack_pending", "max_request_batch")
-            .notSimulated(QUOTED_DURATION, NO_LIMIT, "duplicate_window")
+            .notSimulated(INTEGER, LIMIT_NOT_ENFORCED, "max_ack_pending", "max_request_batch")
+            .notSimulated(QUOTED_DURATION, LIMIT_NOT_ENFORCED, "duplicate_window")
             .notSimulated(BLOCK, USES_DEFAULT, "batch");
 
     static final ConfSection AUTHORIZATION = new ConfSection("authorization")
@@ -136,13 +136,13 @@ final class ConfSchema {
             .simulated(LIST, "users")
             .ignored(ANY, "timeout")
             .notSimulated(STRING, PASSWORD_ONLY, "token")
-            .notSimulated(BLOCK, NO_PERMISSIONS, "default_permissions|default_permission|permissions")
+            .notSimulated(BLOCK, PERMISSIONS_NOT_ENFORCED, "default_permissions|default_permission|permissions")
             .notSimulated(BLOCK, PASSWORD_ONLY, "auth_callout|auth_hook")
             .notSimulated(BOOLEAN, NO_TLS, "proxy_required");
 
     static final ConfSection USER = new ConfSection("user")
             .simulated(STRING, "user|username", "password|pass", "nkey")
-            .notSimulated(BLOCK, NO_PERMISSIONS, "permissions|permission|authorization")
+            .notSimulated(BLOCK, PERMISSIONS_NOT_ENFORCED, "permissions|permission|authorization")
             .notSimulated(ANY, "all connection types are allowed", "allowed_connection_types|connection_types|clients")
             .notSimulated(BOOLEAN, NO_TLS, "proxy_required");
 
@@ -152,9 +152,9 @@ final class ConfSchema {
             .ignored(STRING, "nkey")
             .ignored(ANY, "msg_trace|trace_dest")
             .notSimulated(LIST, NO_IMPORTS, "imports", "exports")
-            .notSimulated(BLOCK, NO_PERMISSIONS, "default_permissions")
+            .notSimulated(BLOCK, PERMISSIONS_NOT_ENFORCED, "default_permissions")
             .notSimulated(BLOCK, "subjects are not mapped", "mappings|maps")
-            .notSimulated(BLOCK, NO_LIMIT, "limits");
+            .notSimulated(BLOCK, LIMIT_NOT_ENFORCED, "limits");
 
     static final ConfSection ACCOUNT_JETSTREAM = new ConfSection("account jetstream")
             .simulated(INTEGER, "max_memory|max_mem|mem|memory", "max_file|max_store|max_disk|store|disk")

@@ -78,7 +78,7 @@ final class ConfSection {
         for (Field field : block.fields().values()) {
             KeySpec key = byName.get(field.name().toLowerCase(Locale.ROOT));
             if (key != null) {
-                key.type().require(field.name(), field.value());
+                key.type().checkValue(field.name(), field.value());
                 values.put(key.name(), field.value());
                 addWarnings(field, key, warnings);
             } else if (!field.isVariable()) {
@@ -90,7 +90,7 @@ final class ConfSection {
     }
 
     private static void addWarnings(Field field, KeySpec key, ConfWarnings warnings) {
-        if (key.support() == Support.NOT_SIMULATED && !isOff(field.value())) {
+        if (key.support() == Support.NOT_SIMULATED && !isBooleanFalse(field.value())) {
             warnings.add(field.location(), "'" + key.name() + "' is not simulated: " + key.fallback());
         } else if (key.type() == ConfType.DURATION && field.value() instanceof ConfValue.IntegerValue integer) {
             String unit = integer.literal().replaceAll("[0-9]", "");
@@ -101,7 +101,7 @@ final class ConfSection {
         }
     }
 
-    private static boolean isOff(ConfValue value) {
+    private static boolean isBooleanFalse(ConfValue value) {
         return value instanceof ConfValue.BooleanValue flag && !flag.value();
     }
 

@@ -127,7 +127,7 @@ enum ConfType {
     void validate(ConfValue value) {}
 
     /** Throws if the value has the wrong type or invalid contents. */
-    void require(String key, ConfValue value) {
+    void checkValue(String key, ConfValue value) {
         if (!matches(value)) {
             throw value.location().error("'" + key + "' must be " + description + ", but is " + value.describe());
         }

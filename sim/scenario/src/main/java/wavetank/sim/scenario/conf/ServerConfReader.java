@@ -72,7 +72,7 @@ final class ServerConfReader {
             throw location.error("invalid " + kind + " name '" + name + "': must not contain spaces");
         }
         try {
-            return NameParser.serverName(kind, name);
+            return NameParser.validateServerName(kind, name);
         } catch (SyntaxException e) {
             throw location.error(String.valueOf(e.getMessage()));
         }
@@ -104,15 +104,15 @@ final class ServerConfReader {
         int count = cluster.find("routes")
                 .map(value -> Math.toIntExact(((ListValue) value)
                         .values().stream()
-                                .map(ServerConfReader::address)
+                                .map(ServerConfReader::routeUrl)
                                 .distinct()
                                 .count()))
                 .orElse(0);
         return new ServerFile.Routes(cluster.location("routes"), count);
     }
 
-    private static String address(ConfValue value) {
-        ConfType.URL.require("routes", value);
+    private static String routeUrl(ConfValue value) {
+        ConfType.URL.checkValue("routes", value);
         return ((StringValue) value).text().strip();
     }
 
@@ -121,7 +121,7 @@ final class ServerConfReader {
         List<ConfValue> values =
                 gateway.find("gateways").map(v -> ((ListValue) v).values()).orElse(List.of());
         for (ConfValue value : values) {
-            ConfType.BLOCK.require("gateways", value);
+            ConfType.BLOCK.checkValue("gateways", value);
             SectionValues remote = ConfSchema.REMOTE_GATEWAY.read((Block) value, warnings);
             String name =
                     remote.string("name").orElseThrow(() -> value.location().error("this gateway has no 'name'"));
@@ -129,7 +129,8 @@ final class ServerConfReader {
                 throw value.location().error("the gateway '" + name + "' has no 'url'");
             }
             remote.find("urls")
-                    .ifPresent(urls -> ((ListValue) urls).values().forEach(url -> ConfType.URL.require("urls", url)));
+                    .ifPresent(
+                            urls -> ((ListValue) urls).values().forEach(url -> ConfType.URL.checkValue("urls", url)));
             gateways.add(new ServerFile.Gateway(value.location(), name));
         }
         return gateways;
@@ -213,7 +214,7 @@ final class ServerConfReader {
                 && text.text().toLowerCase(Locale.ROOT).equals("always")) {
             return Sync.ALWAYS;
         }
-        ConfType.DURATION.require("sync_interval", value);
+        ConfType.DURATION.checkValue("sync_interval", value);
         long micros = ConfType.micros(value);
         if (micros < Micros.MILLISECOND) {
             throw value.location().error("'sync_interval' must be at least 1ms, or \"always\"");

@@ -74,7 +74,7 @@ final class AccountParser {
     }
 
     private static String validateName(String text) {
-        return text.equals(AccountSpec.SYSTEM) ? text : NameParser.serverName("account", text);
+        return text.equals(AccountSpec.SYSTEM) ? text : NameParser.validateServerName("account", text);
     }
 
     private static AccountLimits limits(ParsedFields fields) {

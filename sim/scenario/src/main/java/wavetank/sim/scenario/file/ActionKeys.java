@@ -31,11 +31,11 @@ final class ActionKeys {
         List<Key<?>> keys = new ArrayList<>();
         keys.add(targetKey);
         keys.addAll(List.of(extraKeys));
-        return withHints(MapParser.of(factory, keys).withShorthand(targetKey));
+        return withMisplacedKeyHints(MapParser.of(factory, keys).withShorthand(targetKey));
     }
 
     /** Adds error hints for keys that belong to the timeline entry but are mistakenly nested inside its action. */
-    static <T> MapParser<T> withHints(MapParser<T> parser) {
+    static <T> MapParser<T> withMisplacedKeyHints(MapParser<T> parser) {
         for (String key : List.of("at", "after", "when", "for", "every", "as", "via", "expect", "note", "answers")) {
             parser.hint(key, "put it next to the action, not inside it");
         }

@@ -119,7 +119,7 @@ public final class ActionLineParser {
         knownAssets.streams().forEach(stream -> declareIfAbsent(line, NameKind.STREAM, stream));
         knownAssets.consumers().forEach(consumer -> declareIfAbsent(line, NameKind.CONSUMER, consumer));
         for (TimelineEntry entry : scenario.timeline()) {
-            entry.as().ifPresent(line.context().labels()::add);
+            entry.label().ifPresent(line.context().labels()::add);
             if (entry.action().orElse(null) instanceof Action.AddServer added) {
                 declareIfAbsent(line, NameKind.SERVER, added.name());
             }
@@ -142,7 +142,7 @@ public final class ActionLineParser {
         if (VERBATIM_VERBS.contains(verb)) {
             return line.map(ImmutableMap.of(
                     verb,
-                    verb.equals("api") ? parseRequest(verbEnd) : line.text(skipWhitespace(verbEnd), contentEnd())));
+                    verb.equals("api") ? parseApiRequest(verbEnd) : line.text(skipWhitespace(verbEnd), contentEnd())));
         }
         return parseWithOptions(verb, verbEnd);
     }
@@ -189,7 +189,7 @@ public final class ActionLineParser {
         return longestMatch;
     }
 
-    private YamlNode parseRequest(int verbEnd) {
+    private YamlNode parseApiRequest(int verbEnd) {
         int from = skipWhitespace(verbEnd);
         if (from < contentEnd() && text.charAt(from) == '{') {
             return line.value(from, contentEnd());
@@ -224,8 +224,8 @@ public final class ActionLineParser {
             if (text.substring(from, to).isBlank()) {
                 throw line.error(from, "'--" + name.replace(' ', '-') + "' has no value");
             }
-            boolean isActionWithin = name.equals("within") && verb.equals("power off");
-            boolean isEntryKey = !isActionWithin
+            boolean isPowerOffWithinOption = name.equals("within") && verb.equals("power off");
+            boolean isEntryKey = !isPowerOffWithinOption
                     && TimelineParser.ENTRY_OPTIONS.stream()
                             .anyMatch(key -> key.name().equals(name));
             if ((isEntryKey ? entryKeys : actionKeys).put(name, parseValue(verb, name, from, to)) != null) {
@@ -329,8 +329,8 @@ public final class ActionLineParser {
         int start = skipWhitespace(from);
         if (key.equals("groups") && text.substring(start, to).contains("|")) {
             List<YamlNode> groups = new ArrayList<>();
-            for (int position = start; position <= to; position = nextBar(position, to) + 1) {
-                groups.add(parseServers(position, nextBar(position, to)));
+            for (int position = start; position <= to; position = indexOfGroupSeparator(position, to) + 1) {
+                groups.add(parseServers(position, indexOfGroupSeparator(position, to)));
             }
             return line.list(groups, start, to);
         }
@@ -342,7 +342,7 @@ public final class ActionLineParser {
         return takesServers ? parseServers(start, to) : line.value(start, to);
     }
 
-    private int nextBar(int from, int to) {
+    private int indexOfGroupSeparator(int from, int to) {
         int bar = text.indexOf('|', from);
         return bar < 0 || bar > to ? to : bar;
     }

@@ -50,7 +50,7 @@ final class ActionParser {
             "to", CommonParsers.PROFILE, "The new server version. Upgrades to or from textbook are not supported.");
     private static final Key<String> NAME = Key.required(
             "name",
-            CommonParsers.nameDeclaration(NameKind.SERVER, text -> NameParser.serverName("server", text)),
+            CommonParsers.nameDeclaration(NameKind.SERVER, text -> NameParser.validateServerName("server", text)),
             "Name of the new server.");
     private static final Key<String> CLUSTER = Key.optional(
             "cluster",
@@ -69,9 +69,12 @@ final class ActionParser {
             Key.required("amplitude", CommonParsers.POSITIVE_DURATION, "Size of the offset.");
     private static final Key<Long> PERIOD =
             Key.required("period", CommonParsers.POSITIVE_DURATION, "Length of one cycle, at least 1ms.");
-    private static final Key<Action.Strobe> STROBE = Key.optional(
+    private static final Key<Action.ClockOscillation> STROBE = Key.optional(
             "strobe",
-            MapParser.of(fields -> new Action.Strobe(fields.get(AMPLITUDE), fields.get(PERIOD)), AMPLITUDE, PERIOD),
+            MapParser.of(
+                    fields -> new Action.ClockOscillation(fields.get(AMPLITUDE), fields.get(PERIOD)),
+                    AMPLITUDE,
+                    PERIOD),
             "Switches an offset on and off periodically.");
     private static final Key<String> ONLY = Key.optional(
             "only",
@@ -152,7 +155,7 @@ final class ActionParser {
                 serverAction(
                         "observe",
                         "Prevents the server from campaigning in the meta group.",
-                        fields -> new Action.Observe(fields.get(TARGET))),
+                        fields -> new Action.EnterObserverMode(fields.get(TARGET))),
                 serverAction(
                         "upgrade",
                         "Restarts the server with another version.",

@@ -205,7 +205,7 @@ final class CommonParsers {
     /** A reference to a stream that is declared in the file or created by a command. */
     static final NodeParser<String> STREAM = NodeParsers.of(
             value -> {
-                String name = value.parse(text -> NameParser.assetName("stream", text));
+                String name = value.parse(text -> NameParser.validateAssetName("stream", text));
                 ReferenceChecker.forNode(value).checkStream(name);
                 return name;
             },

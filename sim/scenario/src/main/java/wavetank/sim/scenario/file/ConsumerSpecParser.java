@@ -18,7 +18,9 @@ import wavetank.sim.scenario.yaml.ParsedFields;
 /** Parser for the items of a stream's {@code consumers} list. */
 final class ConsumerSpecParser {
     private static final Key<String> NAME = Key.optional(
-            "name", NodeParsers.parsed(text -> NameParser.assetName("consumer", text)), "Consumer name. Required.");
+            "name",
+            NodeParsers.parsed(text -> NameParser.validateAssetName("consumer", text)),
+            "Consumer name. Required.");
     private static final Key<AckPolicy> ACK = Key.optional(
             "ack",
             CommonParsers.keywords(

@@ -68,7 +68,7 @@ final class DiskActionParser {
             diskFault(
                     "misdirect",
                     "Puts writes at the wrong offset.",
-                    fields -> new Action.Misdirect(servers(fields), fields.get(FILE), fields.get(WRITES, 1)),
+                    fields -> new Action.MisdirectWrites(servers(fields), fields.get(FILE), fields.get(WRITES, 1)),
                     FILE,
                     WRITES),
             diskFault(

@@ -92,10 +92,10 @@ public final class FaultWriter {
     }
 
     private static void registerProcessFaults(Map<Class<?>, BiConsumer<Action, FlowMap>> writers) {
-        register(writers, Action.Kill.class, (fault, pairs) -> pairs.putCrashTrigger(fault.during()));
+        register(writers, Action.Kill.class, (fault, pairs) -> pairs.putCrashTrigger(fault.crashTrigger()));
         register(writers, Action.PowerOff.class, (fault, pairs) -> {
-            pairs.put("unsynced", fault.unsynced()).putCrashTrigger(fault.during());
-            if (fault.during().isEmpty()) {
+            pairs.put("unsynced", fault.unsynced()).putCrashTrigger(fault.crashTrigger());
+            if (fault.crashTrigger().isEmpty()) {
                 pairs.putDuration("within", fault.withinMicros());
             }
         });
@@ -134,7 +134,7 @@ public final class FaultWriter {
         register(writers, Action.CutGateway.class, (fault, pairs) -> pairs.put(
                         "target", "[" + fault.from() + ", " + fault.to() + "]")
                 .put("direction", fault.direction()));
-        register(writers, Action.Slow.class, (fault, pairs) -> {
+        register(writers, Action.SlowLinks.class, (fault, pairs) -> {
             pairs.put(
                             fault.links() instanceof LinkSelector.Single ? "link" : "target",
                             fault.links().text())
@@ -166,7 +166,7 @@ public final class FaultWriter {
         register(writers, Action.StaleChunks.class, (fault, pairs) -> pairs.put("file", fault.file())
                 .put("chunk", SizeFormat.format(fault.chunkBytes()))
                 .put("probability", fault.probability()));
-        register(writers, Action.Misdirect.class, (fault, pairs) -> pairs.put("file", fault.file())
+        register(writers, Action.MisdirectWrites.class, (fault, pairs) -> pairs.put("file", fault.file())
                 .put("writes", fault.writes()));
         register(writers, Action.LoseFsync.class, (fault, pairs) -> pairs.put("file", fault.file())
                 .put("count", fault.count()));
@@ -208,7 +208,7 @@ public final class FaultWriter {
         FlowMap entry = new FlowMap()
                 .putDuration("at", ((Trigger.At) fault.trigger()).micros())
                 .put(action.kind(), formatValue(action))
-                .putDuration("for", fault.forMicros());
+                .putDuration("for", fault.faultDurationMicros());
         return YamlWriter.parse(formatMap(entry));
     }
 
@@ -226,7 +226,7 @@ public final class FaultWriter {
             writer.accept(action, pairs);
         }
         return pairs.entries.isEmpty()
-                ? action.subject()
+                ? action.targetText()
                 : pairs.entries.size() == 1 ? pairs.entries.values().iterator().next() : formatMap(pairs);
     }
 }

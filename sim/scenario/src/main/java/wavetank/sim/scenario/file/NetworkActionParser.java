@@ -147,7 +147,7 @@ final class NetworkActionParser {
     private NetworkActionParser() {}
 
     private static <T> MapParser<T> withHints(MapParser<T> parser) {
-        return ActionKeys.withHints(parser);
+        return ActionKeys.withMisplacedKeyHints(parser);
     }
 
     private static Direction direction(ParsedFields fields) {
@@ -261,7 +261,7 @@ final class NetworkActionParser {
         LinkSelector links = fields.find(SLOW_TARGET)
                 .<LinkSelector>map(LinkSelector.OfServers::new)
                 .orElseGet(() -> fields.get(SLOW_LINK));
-        return new Action.Slow(
+        return new Action.SlowLinks(
                 links,
                 fields.find(NetworkSpecParser.LATENCY),
                 TopologyParser.optionalLong(fields, NetworkSpecParser.BANDWIDTH),

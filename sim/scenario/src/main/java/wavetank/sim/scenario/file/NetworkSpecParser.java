@@ -42,7 +42,7 @@ final class NetworkSpecParser {
     private static final MapParser<LinkRule> RULE =
             MapParser.of(NetworkSpecParser::rule, LATENCY, LOSS, DUPLICATE, REORDER, BANDWIDTH, CAPACITY);
 
-    private static final Pattern PAIR = Pattern.compile("\\s*(\\S+?)\\s*(<?->)\\s*(\\S+?)\\s*");
+    private static final Pattern SERVER_PAIR_PATTERN = Pattern.compile("\\s*(\\S+?)\\s*(<?->)\\s*(\\S+?)\\s*");
     private static final Key<LinkRule> ROUTE =
             Key.optional("route", RULE, "Links within a cluster. Default latency: lognormal(250us, 1ms).");
     private static final Key<LinkRule> GATEWAY =
@@ -55,7 +55,7 @@ final class NetworkSpecParser {
             "With datagram, Raft messages can be lost, duplicated and reordered. Default: tcp.");
     static final NodeParser<NetworkSpec> NETWORK = MapParser.of(
                     NetworkSpecParser::network, ROUTE, GATEWAY, CLIENT, TRANSPORT)
-            .withPatternKeys(PAIR, "n1 -> n2", RULE);
+            .withPatternKeys(SERVER_PAIR_PATTERN, "n1 -> n2", RULE);
 
     private static final Key<LatencySpec> WRITE =
             Key.optional("write", CommonParsers.LATENCY, "Latency of a write. Default: 30us.");
@@ -105,7 +105,7 @@ final class NetworkSpecParser {
         for (ParsedFields.PatternField field : fields.patternFields()) {
             LinkRule rule = (LinkRule) field.value();
             checkTransport(field.key().keyText().replaceAll("\\s+", ""), transport, rule, field.node());
-            pairs.addAll(pairs(field.key(), rule));
+            pairs.addAll(parsePairRules(field.key(), rule));
         }
         return new NetworkSpec(
                 transport,
@@ -115,8 +115,8 @@ final class NetworkSpecParser {
                 pairs);
     }
 
-    private static List<PairRule> pairs(YamlNode key, LinkRule rule) {
-        Matcher pair = PAIR.matcher(key.keyText());
+    private static List<PairRule> parsePairRules(YamlNode key, LinkRule rule) {
+        Matcher pair = SERVER_PAIR_PATTERN.matcher(key.keyText());
         if (!pair.matches()) {
             throw new AssertionError(key.keyText());
         }

@@ -75,7 +75,7 @@ final class OperatorActionParser {
     private OperatorActionParser() {}
 
     private static Action stepDown(YamlNode value) {
-        GroupRef group = value.parse(NameParser::group);
+        GroupRef group = value.parse(NameParser::parseGroup);
         ReferenceChecker.forNode(value).checkGroup(group);
         return new Action.StepDown(group);
     }

@@ -29,7 +29,7 @@ final class ReferenceChecker {
      * Text that identifies a restore command. Such a command can create a stream with any name, because the name is
      * read from the backup.
      */
-    private static final String RESTORE = " restore ";
+    private static final String RESTORE_COMMAND_MARKER = " restore ";
 
     private final ParseContext context;
     private final Function<String, SourceLocation> locator;
@@ -69,8 +69,8 @@ final class ReferenceChecker {
             checkTag(tagged.tag());
         } else if (selector instanceof ServerSelector.Labeled labeled) {
             checkLabel(labeled.name());
-        } else if (selector instanceof ServerSelector.ThatServer) {
-            checkThatServer();
+        } else if (selector instanceof ServerSelector.PreviousSelection) {
+            checkThatServerSelector();
         }
     }
 
@@ -118,9 +118,9 @@ final class ReferenceChecker {
     }
 
     void checkExpectation(Expectation expectation) {
-        if (expectation instanceof Expectation.Holds e) {
+        if (expectation instanceof Expectation.ConditionHolds e) {
             checkCondition(e.condition());
-        } else if (expectation instanceof Expectation.LostOnlyBefore e) {
+        } else if (expectation instanceof Expectation.LossLimitedToWindowBeforeFault e) {
             checkFault(e.fault());
         } else if (expectation instanceof Expectation.LeaderChanges e) {
             checkGroup(e.group());
@@ -128,14 +128,14 @@ final class ReferenceChecker {
             checkGroup(e.group());
         } else if (expectation instanceof Expectation.ReplicasEqual e) {
             checkStream(e.stream());
-        } else if (expectation instanceof Expectation.AckedBy e) {
+        } else if (expectation instanceof Expectation.AckCountDuringFault e) {
             checkSelector(e.servers());
             checkFault(e.fault());
         } else if (expectation instanceof Expectation.OutputContains e) {
             checkTemplate(e.text());
         } else if (expectation instanceof Expectation.CommandFails e) {
             e.text().ifPresent(this::checkTemplate);
-        } else if (expectation instanceof Expectation.InSeeds e) {
+        } else if (expectation instanceof Expectation.MinimumPassRate e) {
             checkExpectation(e.expectation());
             SourceLocation location = locator.apply("% of seeds");
             context.defer(
@@ -188,7 +188,8 @@ final class ReferenceChecker {
     }
 
     private static boolean mayBeCreatedByCommand(Scenario scenario, String name) {
-        return commandTexts(scenario).stream().anyMatch(text -> text.contains(name) || text.contains(RESTORE));
+        return commandTexts(scenario).stream()
+                .anyMatch(text -> text.contains(name) || text.contains(RESTORE_COMMAND_MARKER));
     }
 
     /** Returns the text of all {@code run} commands and API requests in the timeline. */
@@ -238,13 +239,13 @@ final class ReferenceChecker {
                         + (suggestion.isEmpty() ? " (declare it in an entry with 'as: " + name + "')" : suggestion));
             }
             boolean isDeclaredEarlier =
-                    isPrecededBy(s, location, entry -> entry.as().equals(Optional.of(name)));
+                    isPrecededBy(s, location, entry -> entry.label().equals(Optional.of(name)));
             return problemIf(
                     !isDeclaredEarlier, "'$" + name + "' is used before an entry declares it with 'as: " + name + "'");
         });
     }
 
-    private void checkThatServer() {
+    private void checkThatServerSelector() {
         SourceLocation location = locator.apply("that server");
         context.defer(
                 location,
@@ -278,15 +279,15 @@ final class ReferenceChecker {
             long faultCount = s.timeline().stream()
                     .filter(entry -> entry.action().orElse(null) instanceof Action.Fault)
                     .count();
-            boolean hasUncountedFaults = s.nemesis().isPresent()
+            boolean faultCountIsUnknown = s.nemesis().isPresent()
                     || !s.faults().isEmpty()
                     || s.timeline().stream().anyMatch(entry -> entry.trigger() instanceof Trigger.Every);
-            boolean mayExist = hasUncountedFaults || (id.length() <= 9 && isWithinCount(id, faultCount));
+            boolean mayExist = faultCountIsUnknown || (id.length() <= 9 && isFaultIdInRange(id, faultCount));
             return problemIf(!mayExist, "unknown fault " + id + " (faults in the timeline: " + faultCount + ")");
         });
     }
 
-    private static boolean isWithinCount(String id, long faultCount) {
+    private static boolean isFaultIdInRange(String id, long faultCount) {
         long number = Long.parseLong(id.substring(1));
         return number >= 1 && number <= faultCount;
     }

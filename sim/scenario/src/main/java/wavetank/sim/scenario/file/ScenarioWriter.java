@@ -23,7 +23,7 @@ import wavetank.sim.scenario.topology.ServerProfile;
  * sections after it.
  */
 public final class ScenarioWriter {
-    private static final int WIDTH = 118;
+    private static final int MAX_LINE_WIDTH = 118;
 
     private ScenarioWriter() {}
 
@@ -57,7 +57,7 @@ public final class ScenarioWriter {
         StringBuilder text = new StringBuilder("#");
         int column = 1;
         for (String word : comment.split("\\s+", -1)) {
-            if (column + word.length() > WIDTH && column > 1) {
+            if (column + word.length() > MAX_LINE_WIDTH && column > 1) {
                 text.append("\n#  ");
                 column = 3;
             }
@@ -121,7 +121,7 @@ public final class ScenarioWriter {
                 parts.add("stream: " + TopologyWriter.quote(consume.stream()));
                 parts.add("consumer: " + TopologyWriter.quote(consume.consumer()));
             } else if (workload instanceof WorkloadSpec.Publish publish) {
-                parts.add("to: " + TopologyWriter.quote(publish.to()));
+                parts.add("to: " + TopologyWriter.quote(publish.subject()));
                 parts.add("rate: " + formatRate(publish.rate()));
                 parts.add("size: " + SizeFormat.format(publish.sizeBytes()));
             }

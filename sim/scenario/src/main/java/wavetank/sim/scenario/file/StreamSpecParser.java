@@ -111,7 +111,7 @@ final class StreamSpecParser {
 
     private static final Key<String> NAME = Key.required(
             "name",
-            CommonParsers.nameDeclaration(NameKind.STREAM, text -> NameParser.assetName("stream", text)),
+            CommonParsers.nameDeclaration(NameKind.STREAM, text -> NameParser.validateAssetName("stream", text)),
             "Stream name.");
     private static final Key<Integer> REPLICAS =
             Key.optional("replicas", REPLICA_COUNT, "Number of replicas. Default: 1.");
@@ -298,13 +298,13 @@ final class StreamSpecParser {
                 fields.get(CONSUMERS, List.of()));
         checkPlacedOn(fields, stream);
         checkReplicaCount(fields, stream);
-        checkMessages(fields, stream);
-        checkUnprocessed(fields, stream);
+        checkPreloadedMessages(fields, stream);
+        checkUnprocessedRequiresLimitsRetention(fields, stream);
         declareConsumers(fields, stream);
         return stream;
     }
 
-    private static void checkUnprocessed(ParsedFields fields, StreamSpec stream) {
+    private static void checkUnprocessedRequiresLimitsRetention(ParsedFields fields, StreamSpec stream) {
         boolean hasUnprocessed =
                 stream.consumers().stream().anyMatch(c -> c.unprocessed().isPresent());
         if (hasUnprocessed && stream.config().retention() != Retention.LIMITS) {
@@ -359,7 +359,7 @@ final class StreamSpecParser {
     /**
      * Rejects preloaded messages if the stream has no subject to publish them to, or if they cannot fit on any server.
      */
-    private static void checkMessages(ParsedFields fields, StreamSpec stream) {
+    private static void checkPreloadedMessages(ParsedFields fields, StreamSpec stream) {
         if (fields.has(MESSAGES) && stream.effectiveSubjects().isEmpty()) {
             throw fields.error(
                     MESSAGES,

@@ -48,13 +48,13 @@ final class TimelineParser {
             "Server that the command connects to. Default: the first server that is up.");
     private static final Key<List<TextTemplate>> ANSWERS = Key.optional(
             "answers",
-            NodeParsers.oneOrMore(answer()),
+            NodeParsers.oneOrMore(promptReplyParser()),
             "Replies to the command's prompts, in order. An empty string accepts the default.");
     private static final Key<List<DeclaredExpectation>> EXPECT =
             Key.optional("expect", VerificationParser.ENTRY_EXPECT, "Expectations evaluated right after the action.");
     private static final Key<String> AS = Key.optional(
             "as",
-            NodeParsers.parsed(NameParser::label, "victim"),
+            NodeParsers.parsed(NameParser::validateLabel, "victim"),
             "Label for the selected servers, which later entries reference as $label.");
     private static final Key<String> NOTE =
             Key.optional("note", NodeParsers.text(), "Text to print before the action.");
@@ -84,7 +84,7 @@ final class TimelineParser {
     }
 
     /** Returns a parser for a prompt reply. An empty string accepts the prompt's default. */
-    private static NodeParser<TextTemplate> answer() {
+    private static NodeParser<TextTemplate> promptReplyParser() {
         return NodeParsers.of(CommonParsers.TEMPLATE::parse, new NodeSchema.Text(List.of(), List.of()));
     }
 
@@ -100,7 +100,7 @@ final class TimelineParser {
                                 + ", but earlier entries reach " + DurationFormat.format(earliestMicros));
             }
             earliestMicros = earliestEnd(entry, earliestMicros);
-            checkEnd(item, earliestMicros);
+            checkEndsWithinRun(item, earliestMicros);
             entries.add(entry);
         }
         return entries;
@@ -128,7 +128,7 @@ final class TimelineParser {
                         + ", but earlier entries reach " + DurationFormat.format(earliestMicros));
             }
             earliestMicros = at.micros();
-            checkEnd(item, earliestMicros);
+            checkEndsWithinRun(item, earliestMicros);
             faults.add(entry);
         }
         return faults;
@@ -138,7 +138,7 @@ final class TimelineParser {
      * Rejects an entry whose earliest possible end is after the end of the run. That time excludes waiting for
      * {@code when} conditions, whose duration is not known in advance.
      */
-    private static void checkEnd(YamlNode item, long earliestMicros) {
+    private static void checkEndsWithinRun(YamlNode item, long earliestMicros) {
         item.context().defer(item.location(), scenario -> {
             long end = scenario.runForMicros().orElse(Micros.NEVER);
             return ReferenceChecker.problemIf(
@@ -258,6 +258,6 @@ final class TimelineParser {
         return action.isPresent()
                 && (action.get() instanceof Action.ServerAction
                         || action.get() instanceof Action.Partition
-                        || action.get() instanceof Action.Slow);
+                        || action.get() instanceof Action.SlowLinks);
     }
 }

@@ -30,7 +30,7 @@ final class TopologyParser {
     private static final int MAX_PORT = 65_535;
 
     private static final NodeParser<String> SERVER_NAME =
-            CommonParsers.nameDeclaration(NameKind.SERVER, text -> NameParser.serverName("server", text));
+            CommonParsers.nameDeclaration(NameKind.SERVER, text -> NameParser.validateServerName("server", text));
     static final NodeParser<List<String>> TAGS = NodeParsers.oneOrMore(NodeParsers.text("ssd", "az:a"));
 
     private static final Key<String> NAME = Key.required("name", SERVER_NAME, "Server name.");
@@ -81,10 +81,10 @@ final class TopologyParser {
             NodeParsers.of(value -> new ServerList(0, List.of(), value), FILES.schema()), SERVERS);
 
     static final NodeParser<String> CLUSTER_NAME =
-            NodeParsers.parsed(text -> NameParser.serverName("cluster", text), "C1");
+            NodeParsers.parsed(text -> NameParser.validateServerName("cluster", text), "C1");
     private static final Key<String> CLUSTER = Key.required(
             "name",
-            CommonParsers.nameDeclaration(NameKind.CLUSTER, text -> NameParser.serverName("cluster", text)),
+            CommonParsers.nameDeclaration(NameKind.CLUSTER, text -> NameParser.validateServerName("cluster", text)),
             "Cluster name.");
     private static final Key<ServerList> CLUSTER_SERVERS =
             Key.required("servers", SERVERS, "A count or a list of servers.");
@@ -129,14 +129,14 @@ final class TopologyParser {
         if (!servers.isMap()) {
             return Optional.empty();
         }
-        List<String> invocations = FILES.parse(servers);
-        if (invocations.isEmpty()) {
+        List<String> configFileArguments = FILES.parse(servers);
+        if (configFileArguments.isEmpty()) {
             throw servers.error("at least one configuration file is required");
         }
         try {
             ConfEnvironment environment = ConfEnvironment.onDisk(new TreeMap<>());
-            return Optional.of(
-                    ClusterConfReader.read(invocations, servers.context().file(), environment));
+            return Optional.of(ClusterConfReader.read(
+                    configFileArguments, servers.context().file(), environment));
         } catch (SyntaxException e) {
             throw servers.error(String.valueOf(e.getMessage()));
         }

@@ -133,9 +133,9 @@ public final class TopologyWriter {
         List<String> parts = new ArrayList<>();
         addSize(parts, "max_memory", limits.maxMemory());
         addSize(parts, "max_file", limits.maxStorage());
-        add(parts, "max_streams", limit(limits.maxStreams()));
-        add(parts, "max_consumers", limit(limits.maxConsumers()));
-        add(parts, "max_ack_pending", limit(limits.maxAckPending()));
+        add(parts, "max_streams", emptyIfUnlimited(limits.maxStreams()));
+        add(parts, "max_consumers", emptyIfUnlimited(limits.maxConsumers()));
+        add(parts, "max_ack_pending", emptyIfUnlimited(limits.maxAckPending()));
         addSize(parts, "memory_max_stream_bytes", limits.memoryMaxStreamBytes());
         addSize(parts, "disk_max_stream_bytes", limits.storageMaxStreamBytes());
         if (limits.maxBytesRequired()) {
@@ -144,7 +144,7 @@ public final class TopologyWriter {
         return flowMap(parts);
     }
 
-    private static OptionalInt limit(int count) {
+    private static OptionalInt emptyIfUnlimited(int count) {
         return count < 0 ? OptionalInt.empty() : OptionalInt.of(count);
     }
 

@@ -49,9 +49,9 @@ final class VerificationParser {
             "targets",
             NodeParsers.oneOrMore(NodeParsers.choice("target", NemesisSpec.TargetScope.class)),
             "How many servers one fault may affect. Default: all three choices.");
-    private static final Key<Long> QUIET =
+    private static final Key<Long> INITIAL_QUIET_PERIOD =
             Key.optional("quiet", CommonParsers.DURATION, "Initial period without faults. Default: 10s.");
-    private static final Key<Long> STABLE = Key.optional(
+    private static final Key<Long> FAULT_SUBSET_DURATION = Key.optional(
             "stable",
             CommonParsers.POSITIVE_DURATION,
             "With 'swarm', how long one subset of fault types stays in use. Default: 30s.");
@@ -63,21 +63,33 @@ final class VerificationParser {
             "most at once",
             NodeParsers.intRange(1, 1_000),
             "Maximum number of servers with an active fault. Default: 2.");
-    private static final Key<Long> RECOVER = Key.optional(
+    private static final Key<Long> REVERT_AFTER = Key.optional(
             "recover", CommonParsers.POSITIVE_DURATION, "Time after which a fault is reverted. Default: 10s.");
-    private static final Key<NemesisSpec.Until> UNTIL = Key.optional(
+    private static final Key<NemesisSpec.EndTime> UNTIL = Key.optional(
             "until",
             NodeParsers.parsed(VerificationParser::parseUntil, "60s before end", "5m"),
             "Latest time for a fault. Default: 60s before end.");
     static final NodeParser<NemesisSpec> NEMESIS = MapParser.of(
-            VerificationParser::nemesis, FAULTS, EVERY, TARGETS, QUIET, STABLE, SWARM, MAX_CONCURRENT, RECOVER, UNTIL);
+            VerificationParser::nemesis,
+            FAULTS,
+            EVERY,
+            TARGETS,
+            INITIAL_QUIET_PERIOD,
+            FAULT_SUBSET_DURATION,
+            SWARM,
+            MAX_CONCURRENT,
+            REVERT_AFTER,
+            UNTIL);
 
-    private static final Key<ServerSelector> CORE =
+    private static final Key<ServerSelector> SERVERS_TO_HEAL =
             Key.optional("core", CommonParsers.SELECTOR, "Heals and checks only these servers.");
     private static final Key<ServerSelector> LEAVE_DOWN =
             Key.optional("leave down", CommonParsers.SELECTOR, "Servers that are not restarted.");
     static final NodeParser<SettleSpec> SETTLE = NodeParsers.mapNodeOrElse(
-            MapParser.of(fields -> new SettleSpec(true, fields.find(CORE), fields.find(LEAVE_DOWN)), CORE, LEAVE_DOWN),
+            MapParser.of(
+                    fields -> new SettleSpec(true, fields.find(SERVERS_TO_HEAL), fields.find(LEAVE_DOWN)),
+                    SERVERS_TO_HEAL,
+                    LEAVE_DOWN),
             NodeParsers.map(
                     NodeParsers.yesNo(), enabled -> new SettleSpec(enabled, Optional.empty(), Optional.empty())));
 
@@ -109,7 +121,7 @@ final class VerificationParser {
 
     /** The top-level expectations. */
     static final NodeParser<List<DeclaredExpectation>> EXPECT =
-            NodeParsers.oneOrMore(NodeParsers.of(VerificationParser::parseRunExpectation, new NodeSchema.Any()));
+            NodeParsers.oneOrMore(NodeParsers.of(VerificationParser::parseTopLevelExpectation, new NodeSchema.Any()));
 
     /** The expectations of a timeline entry. */
     static final NodeParser<List<DeclaredExpectation>> ENTRY_EXPECT =
@@ -133,13 +145,13 @@ final class VerificationParser {
         NemesisSpec nemesis = new NemesisSpec(
                 fields.nodeOf(FAULTS).location(),
                 faults,
-                fields.get(EVERY, NemesisSpec.DEFAULT_EVERY_MICROS),
+                fields.get(EVERY, NemesisSpec.DEFAULT_MEAN_INTERVAL_MICROS),
                 targets,
-                fields.get(QUIET, NemesisSpec.DEFAULT_QUIET_MICROS),
-                fields.get(STABLE, NemesisSpec.DEFAULT_STABLE_MICROS),
+                fields.get(INITIAL_QUIET_PERIOD, NemesisSpec.DEFAULT_INITIAL_DELAY_MICROS),
+                fields.get(FAULT_SUBSET_DURATION, NemesisSpec.DEFAULT_SWARM_PERIOD_MICROS),
                 fields.get(SWARM, true),
                 fields.get(MAX_CONCURRENT, NemesisSpec.DEFAULT_MAX_CONCURRENT),
-                fields.get(RECOVER, NemesisSpec.DEFAULT_RECOVER_MICROS),
+                fields.get(REVERT_AFTER, NemesisSpec.DEFAULT_FAULT_DURATION_MICROS),
                 fields.get(UNTIL, NemesisSpec.DEFAULT_UNTIL));
         fields.context().defer(fields.node().location(), s -> checkFaultWindow(nemesis, s));
         return nemesis;
@@ -151,17 +163,18 @@ final class VerificationParser {
         }
         long until = nemesis.until().resolve(scenario.runForMicros().getAsLong());
         return ReferenceChecker.problemIf(
-                until <= nemesis.quietMicros(),
-                "the nemesis has no time for faults: it starts at " + DurationFormat.format(nemesis.quietMicros())
-                        + " ('quiet') and stops at " + DurationFormat.format(Math.max(0, until)) + " ('until')");
+                until <= nemesis.initialDelayMicros(),
+                "the nemesis has no time for faults: it starts at "
+                        + DurationFormat.format(nemesis.initialDelayMicros()) + " ('quiet') and stops at "
+                        + DurationFormat.format(Math.max(0, until)) + " ('until')");
     }
 
-    private static NemesisSpec.Until parseUntil(String text) {
+    private static NemesisSpec.EndTime parseUntil(String text) {
         Matcher beforeEnd = BEFORE_END.matcher(text);
         if (!beforeEnd.matches()) {
-            return new NemesisSpec.Until(false, DurationFormat.parse(text));
+            return new NemesisSpec.EndTime(false, DurationFormat.parse(text));
         }
-        return new NemesisSpec.Until(true, DurationFormat.parse(beforeEnd.group(1)));
+        return new NemesisSpec.EndTime(true, DurationFormat.parse(beforeEnd.group(1)));
     }
 
     private static NodeSchema invariantSchema() {
@@ -198,7 +211,7 @@ final class VerificationParser {
         return allowed;
     }
 
-    private static DeclaredExpectation parseRunExpectation(YamlNode value) {
+    private static DeclaredExpectation parseTopLevelExpectation(YamlNode value) {
         DeclaredExpectation expected = parseExpectation(value);
         if (expected.expectation() instanceof Expectation.CommandFails) {
             throw value.error("'command fails' is valid only in a timeline entry with 'run'");

@@ -30,7 +30,7 @@ final class WorkloadParser {
     /**
      * The parsed map of one workload type, such as {@code publish}, and the factory that creates the workload from it.
      */
-    private record ParsedKind(ParsedFields fields, Function<WorkloadSpec.Common, WorkloadSpec> factory) {}
+    private record ParsedWorkloadType(ParsedFields fields, Function<WorkloadSpec.Common, WorkloadSpec> factory) {}
 
     /** A parsed workload whose name may still have to be generated. */
     private record UnnamedWorkload(Optional<String> name, String kind, Function<String, WorkloadSpec> factory) {}
@@ -68,7 +68,9 @@ final class WorkloadParser {
 
     private static final Key<String> STREAM = Key.required("stream", CommonParsers.STREAM, "Stream name.");
     private static final Key<String> CONSUMER = Key.required(
-            "consumer", NodeParsers.parsed(text -> NameParser.assetName("consumer", text)), "Name of a pull consumer.");
+            "consumer",
+            NodeParsers.parsed(text -> NameParser.validateAssetName("consumer", text)),
+            "Name of a pull consumer.");
     private static final Key<Integer> BATCH =
             Key.optional("batch", NodeParsers.intRange(1, 100_000), "Messages per fetch. Default: 100.");
     private static final Key<Double> ACK = Key.optional(
@@ -80,35 +82,36 @@ final class WorkloadParser {
     private static final Key<Long> KEEP = Key.optional(
             "keep", NodeParsers.longRange(0, Long.MAX_VALUE), "Number of messages to keep. Default: 1000.");
 
-    private static final Key<ParsedKind> PUBLISH = Key.optional(
+    private static final Key<ParsedWorkloadType> PUBLISH = Key.optional(
             "publish",
-            kindParser(WorkloadParser::publish, TO, RATE, SIZE, PUBLISHERS, ACK_TIMEOUT, RETRY),
+            workloadTypeParser(WorkloadParser::publish, TO, RATE, SIZE, PUBLISHERS, ACK_TIMEOUT, RETRY),
             "Publishes messages and waits for acknowledgements.");
-    private static final Key<ParsedKind> CONSUME = Key.optional(
+    private static final Key<ParsedWorkloadType> CONSUME = Key.optional(
             "consume",
-            kindParser(WorkloadParser::consume, STREAM, CONSUMER, BATCH, ACK),
+            workloadTypeParser(WorkloadParser::consume, STREAM, CONSUMER, BATCH, ACK),
             "Fetches and acknowledges messages.");
-    private static final Key<ParsedKind> GET = Key.optional(
+    private static final Key<ParsedWorkloadType> GET = Key.optional(
             "get",
-            kindParser(f -> c -> new WorkloadSpec.Get(c, f.get(STREAM), f.get(RATE, Rate.perSecond(10))), STREAM, RATE),
+            workloadTypeParser(
+                    f -> c -> new WorkloadSpec.Get(c, f.get(STREAM), f.get(RATE, Rate.perSecond(10))), STREAM, RATE),
             "Reads stored messages through each server in turn.");
-    private static final Key<ParsedKind> PURGE = Key.optional(
+    private static final Key<ParsedWorkloadType> PURGE = Key.optional(
             "purge",
-            kindParser(
+            workloadTypeParser(
                     f -> c -> new WorkloadSpec.Purge(
                             c, f.get(STREAM), f.get(EVERY, 30 * Micros.SECOND), f.get(KEEP, 1_000L)),
                     STREAM,
                     EVERY,
                     KEEP),
             "Purges the stream periodically.");
-    private static final Key<ParsedKind> DELETE = Key.optional(
+    private static final Key<ParsedWorkloadType> DELETE = Key.optional(
             "delete messages",
-            kindParser(
+            workloadTypeParser(
                     f -> c -> new WorkloadSpec.DeleteMessages(c, f.get(STREAM), f.get(RATE, Rate.perSecond(1))),
                     STREAM,
                     RATE),
             "Deletes individual messages.");
-    private static final List<Key<ParsedKind>> KINDS = List.of(PUBLISH, CONSUME, GET, PURGE, DELETE);
+    private static final List<Key<ParsedWorkloadType>> WORKLOAD_TYPES = List.of(PUBLISH, CONSUME, GET, PURGE, DELETE);
 
     private static final MapParser<UnnamedWorkload> WORKLOAD = MapParser.of(WorkloadParser::unnamedWorkload, allKeys());
     static final NodeParser<List<WorkloadSpec>> WORKLOADS =
@@ -117,16 +120,16 @@ final class WorkloadParser {
     private WorkloadParser() {}
 
     private static List<Key<?>> allKeys() {
-        List<Key<?>> keys = new ArrayList<>(KINDS);
+        List<Key<?>> keys = new ArrayList<>(WORKLOAD_TYPES);
         keys.addAll(COMMON);
         return keys;
     }
 
-    private static MapParser<ParsedKind> kindParser(
+    private static MapParser<ParsedWorkloadType> workloadTypeParser(
             Function<ParsedFields, Function<WorkloadSpec.Common, WorkloadSpec>> factory, Key<?>... kindKeys) {
         List<Key<?>> keys = new ArrayList<>(List.of(kindKeys));
         keys.addAll(COMMON);
-        return MapParser.of(f -> new ParsedKind(f, factory.apply(f)), keys);
+        return MapParser.of(f -> new ParsedWorkloadType(f, factory.apply(f)), keys);
     }
 
     private static List<WorkloadSpec> workloads(YamlNode value) {
@@ -149,30 +152,32 @@ final class WorkloadParser {
     }
 
     private static UnnamedWorkload unnamedWorkload(ParsedFields f) {
-        List<Key<ParsedKind>> kinds = KINDS.stream().filter(f::has).toList();
+        List<Key<ParsedWorkloadType>> kinds =
+                WORKLOAD_TYPES.stream().filter(f::has).toList();
         if (kinds.size() != 1) {
-            String names = String.join(", ", KINDS.stream().map(Key::name).toList());
+            String names =
+                    String.join(", ", WORKLOAD_TYPES.stream().map(Key::name).toList());
             String problem = kinds.isEmpty()
                     ? "a workload requires one of " + names
                     : "a workload can have only one of " + names + ", but this one has " + kinds.size();
             throw f.node().error(problem);
         }
-        ParsedKind inner = f.get(kinds.get(0));
-        long from = findInEither(f, inner.fields(), FROM).orElse(0L);
-        Optional<Long> to = findInEither(f, inner.fields(), TO_TIME);
+        ParsedWorkloadType inner = f.get(kinds.get(0));
+        long from = findInOuterOrInnerMap(f, inner.fields(), FROM).orElse(0L);
+        Optional<Long> to = findInOuterOrInnerMap(f, inner.fields(), TO_TIME);
         if (to.isPresent() && to.get() <= from) {
             ParsedFields declaringMap = f.has(TO_TIME) ? f : inner.fields();
             throw declaringMap.error(TO_TIME, "'to time' must be later than 'from'");
         }
-        String account =
-                findInEither(f, inner.fields(), ACCOUNT).orElse(f.context().defaultAccount());
+        String account = findInOuterOrInnerMap(f, inner.fields(), ACCOUNT)
+                .orElse(f.context().defaultAccount());
         OptionalLong end = to.isPresent() ? OptionalLong.of(to.get()) : OptionalLong.empty();
         return new UnnamedWorkload(
-                findInEither(f, inner.fields(), NAME), kinds.get(0).name(), name -> inner.factory()
+                findInOuterOrInnerMap(f, inner.fields(), NAME), kinds.get(0).name(), name -> inner.factory()
                         .apply(new WorkloadSpec.Common(name, account, from, end)));
     }
 
-    private static <T> Optional<T> findInEither(ParsedFields outer, ParsedFields inner, Key<T> key) {
+    private static <T> Optional<T> findInOuterOrInnerMap(ParsedFields outer, ParsedFields inner, Key<T> key) {
         if (outer.has(key) && inner.has(key)) {
             throw inner.context().error(inner.location(key), "'" + key.name() + "' is given twice");
         }
@@ -185,7 +190,7 @@ final class WorkloadParser {
                 .defer(
                         f.nodeOf(TO).location(),
                         s -> ReferenceChecker.problemIf(
-                                !isCaptured(s, to) && !mayCreateStreams(s),
+                                !isCapturedByStream(s, to) && !mayCreateStreams(s),
                                 "no stream captures '" + to + "'" + describeSubjects(s)));
         return common -> new WorkloadSpec.Publish(
                 common,
@@ -197,7 +202,7 @@ final class WorkloadParser {
                 f.get(RETRY, 3));
     }
 
-    private static boolean isCaptured(Scenario scenario, String subject) {
+    private static boolean isCapturedByStream(Scenario scenario, String subject) {
         return scenario.streams().stream()
                 .flatMap(stream -> stream.effectiveSubjects().stream())
                 .anyMatch(pattern -> matches(pattern, subject));

@@ -19,27 +19,29 @@ public final class ConditionParser {
                     "replica <server> of <group> lags by at least <number>",
                     slots -> new Condition.ReplicaLags(
                             slots.read(0, SelectorParser::parse),
-                            slots.read(1, NameParser::group),
+                            slots.read(1, NameParser::parseGroup),
                             slots.read(2, Numbers::parse))),
             PhrasePattern.of(
                     "<stream> has at least <number> messages",
                     slots -> new Condition.HasMessages(
-                            slots.read(0, NameParser::streamName), slots.read(1, Numbers::parse))),
+                            slots.read(0, NameParser::validateStreamName), slots.read(1, Numbers::parse))),
             PhrasePattern.of(
-                    "<group> has a leader", slots -> new Condition.HasLeader(slots.read(0, NameParser::group))),
+                    "<group> has a leader", slots -> new Condition.HasLeader(slots.read(0, NameParser::parseGroup))),
             PhrasePattern.of(
-                    "<group> has no leader", slots -> new Condition.HasNoLeader(slots.read(0, NameParser::group))),
+                    "<group> has no leader", slots -> new Condition.HasNoLeader(slots.read(0, NameParser::parseGroup))),
             PhrasePattern.of(
-                    "<group> leader changed", slots -> new Condition.LeaderChanged(slots.read(0, NameParser::group))),
+                    "<group> leader changed",
+                    slots -> new Condition.LeaderChanged(slots.read(0, NameParser::parseGroup))),
             PhrasePattern.of(
                     "<group> leader is <server>",
                     slots -> new Condition.LeaderIs(
-                            slots.read(0, NameParser::group), slots.read(1, SelectorParser::parse))),
-            PhrasePattern.of("<group> is current", slots -> new Condition.IsCurrent(slots.read(0, NameParser::group))),
+                            slots.read(0, NameParser::parseGroup), slots.read(1, SelectorParser::parse))),
+            PhrasePattern.of(
+                    "<group> is current", slots -> new Condition.IsCurrent(slots.read(0, NameParser::parseGroup))),
             PhrasePattern.of(
                     "<group> has <number> replicas",
                     slots -> new Condition.HasReplicas(
-                            slots.read(0, NameParser::group), slots.read(1, ConditionParser::parseReplicaCount))),
+                            slots.read(0, NameParser::parseGroup), slots.read(1, ConditionParser::parseReplicaCount))),
             PhrasePattern.of(
                     "<server> holds no replica",
                     slots -> new Condition.HoldsReplicas(slots.read(0, SelectorParser::parse), 0)),

@@ -19,7 +19,8 @@ import wavetank.sim.scenario.text.SyntaxException;
 
 /** Parser for expectations such as {@code lost: 0}. */
 public final class ExpectationParser {
-    private static final Pattern IN_SEEDS = Pattern.compile("(.*?)\\s+in at least (\\S+?)\\s*% of seeds\\s*");
+    private static final Pattern MIN_PASS_RATE_PATTERN =
+            Pattern.compile("(.*?)\\s+in at least (\\S+?)\\s*% of seeds\\s*");
 
     /**
      * The patterns of all expectation phrases, compiled once and shared. Each scenario file has its own
@@ -37,24 +38,25 @@ public final class ExpectationParser {
         add("command fails", slots -> new Expectation.CommandFails(Optional.empty()));
         add(
                 "lost only in the <time> before <fault>",
-                slots -> new Expectation.LostOnlyBefore(slots.read(0, DurationFormat::parse), slots.text(1)));
+                slots -> new Expectation.LossLimitedToWindowBeforeFault(
+                        slots.read(0, DurationFormat::parse), slots.text(1)));
         add(
                 "new leader of <group> within: <time>",
                 slots -> new Expectation.NewLeaderWithin(
-                        slots.read(0, NameParser::group), slots.read(1, DurationFormat::parse)));
+                        slots.read(0, NameParser::parseGroup), slots.read(1, DurationFormat::parse)));
         add(
                 "replicas of <stream>: equal",
-                slots -> new Expectation.ReplicasEqual(slots.read(0, NameParser::streamName)));
+                slots -> new Expectation.ReplicasEqual(slots.read(0, NameParser::validateStreamName)));
         add(
                 "acked by <server> during <fault><compare>",
-                slots -> new Expectation.AckedBy(
+                slots -> new Expectation.AckCountDuringFault(
                         slots.read(0, SelectorParser::parse),
                         slots.text(1),
                         slots.read(2, ExpectationParser::parseCount)));
         add(
                 "<group> leader changed<compare>",
                 slots -> new Expectation.LeaderChanges(
-                        slots.read(0, NameParser::group), slots.read(1, ExpectationParser::parseCount)));
+                        slots.read(0, NameParser::parseGroup), slots.read(1, ExpectationParser::parseCount)));
         for (CountMetric metric : CountMetric.values()) {
             add(
                     metric.keyword() + "<compare>",
@@ -64,7 +66,8 @@ public final class ExpectationParser {
             for (Statistic statistic : Statistic.values()) {
                 add(
                         statistic.keyword() + " " + metric.keyword() + "<limit>",
-                        slots -> new Expectation.Time(statistic, metric, slots.read(0, ExpectationParser::parseTime)));
+                        slots -> new Expectation.DurationStatistic(
+                                statistic, metric, slots.read(0, ExpectationParser::parseTime)));
             }
         }
         PHRASES.forEach(phrase -> EXAMPLES.add(phrase.example()));
@@ -92,9 +95,10 @@ public final class ExpectationParser {
      * string {@code key: value}.
      */
     public Expectation parse(String text) {
-        Matcher inSeeds = IN_SEEDS.matcher(text);
-        if (inSeeds.matches()) {
-            return new Expectation.InSeeds(parseSingle(inSeeds.group(1)), parsePercent(inSeeds));
+        Matcher passRateMatcher = MIN_PASS_RATE_PATTERN.matcher(text);
+        if (passRateMatcher.matches()) {
+            return new Expectation.MinimumPassRate(
+                    parseSingle(passRateMatcher.group(1)), parsePercent(passRateMatcher));
         }
         return parseSingle(text);
     }
@@ -106,7 +110,7 @@ public final class ExpectationParser {
                 return expectation.get().apply(templates);
             }
         }
-        return new Expectation.Holds(parseCondition(text));
+        return new Expectation.ConditionHolds(parseCondition(text));
     }
 
     private Condition parseCondition(String text) {
@@ -127,10 +131,11 @@ public final class ExpectationParser {
         return ComparisonParser.parse(text, DurationFormat::parse);
     }
 
-    private static double parsePercent(Matcher inSeeds) {
-        String text = inSeeds.group(2);
+    private static double parsePercent(Matcher passRateMatcher) {
+        String text = passRateMatcher.group(2);
         if (!text.matches("\\d{1,3}(\\.\\d{1,6})?") || Double.parseDouble(text) > 100) {
-            throw new SyntaxException(inSeeds.start(2), "invalid percentage '" + text + "%': expected 0% to 100%");
+            throw new SyntaxException(
+                    passRateMatcher.start(2), "invalid percentage '" + text + "%': expected 0% to 100%");
         }
         return Double.parseDouble(text);
     }

@@ -10,18 +10,18 @@ import wavetank.sim.scenario.topology.LatencySpec;
 
 /** Parser for latency distributions such as {@code 1ms..3ms} and {@code lognormal(1ms, 8ms)}. */
 public final class LatencyParser {
-    private static final String EXPECTED =
+    private static final String SYNTAX_HINT =
             "expected a value such as 1ms, 1ms..3ms, normal(5ms, 1ms), exp(1ms, 3ms), lognormal(1ms, 8ms)"
                     + " or a list of 11 quantiles";
-    private static final Pattern CALL = Pattern.compile("(\\w+)\\s*\\(([^,()]*),([^,()]*)\\)");
+    private static final Pattern FUNCTION_SYNTAX = Pattern.compile("(\\w+)\\s*\\(([^,()]*),([^,()]*)\\)");
 
     private LatencyParser() {}
 
     public static LatencySpec parse(String text) {
         String spec = text.strip();
-        Matcher call = CALL.matcher(spec);
+        Matcher call = FUNCTION_SYNTAX.matcher(spec);
         if (call.matches()) {
-            return parseCall(spec, call);
+            return parseNamedDistribution(spec, call);
         }
         if (spec.startsWith("[") && spec.endsWith("]")) {
             return parseQuantiles(List.of(spec.substring(1, spec.length() - 1).split(",", -1)));
@@ -35,16 +35,16 @@ public final class LatencyParser {
             throw new SyntaxException(
                     0,
                     "invalid latency '" + spec + "': "
-                            + (isUnclosed ? "inside { } it must be quoted, as in '" + spec + ", …)'" : EXPECTED));
+                            + (isUnclosed ? "inside { } it must be quoted, as in '" + spec + ", …)'" : SYNTAX_HINT));
         }
         try {
             return new LatencySpec.Fixed(DurationFormat.parse(spec));
         } catch (SyntaxException e) {
-            throw new SyntaxException(0, "invalid latency '" + spec + "': " + EXPECTED);
+            throw new SyntaxException(0, "invalid latency '" + spec + "': " + SYNTAX_HINT);
         }
     }
 
-    private static LatencySpec parseCall(String spec, Matcher call) {
+    private static LatencySpec parseNamedDistribution(String spec, Matcher call) {
         long firstMicros = parseDurationAt(call.start(2), call.group(2));
         long secondMicros = parseDurationAt(call.start(3), call.group(3));
         return switch (call.group(1)) {
@@ -60,7 +60,7 @@ public final class LatencyParser {
                         "lognormal(median, p99) requires p99 >= median > 0");
                 yield new LatencySpec.Lognormal(firstMicros, secondMicros);
             }
-            default -> throw new SyntaxException(0, "invalid latency '" + spec + "': " + EXPECTED);
+            default -> throw new SyntaxException(0, "invalid latency '" + spec + "': " + SYNTAX_HINT);
         };
     }
 

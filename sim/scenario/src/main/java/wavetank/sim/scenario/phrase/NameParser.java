@@ -15,7 +15,7 @@ public final class NameParser {
     private NameParser() {}
 
     /** Validates a stream or consumer name. */
-    public static String assetName(String kind, String text) {
+    public static String validateAssetName(String kind, String text) {
         if (!ASSET.matcher(text).matches()) {
             throw new SyntaxException(
                     0, "invalid " + kind + " name '" + text + "': must not contain spaces or any of . * > / \\ : ,");
@@ -24,7 +24,7 @@ public final class NameParser {
     }
 
     /** Validates a server, cluster or account name. */
-    public static String serverName(String kind, String text) {
+    public static String validateServerName(String kind, String text) {
         if (!SERVER.matcher(text).matches()) {
             throw new SyntaxException(
                     0, "invalid " + kind + " name '" + text + "': expected only letters, digits, '_', '-' and '.'");
@@ -37,7 +37,7 @@ public final class NameParser {
     }
 
     /** Validates a label declared with {@code as}. */
-    public static String label(String text) {
+    public static String validateLabel(String text) {
         if (!LABEL.matcher(text).matches()) {
             throw new SyntaxException(
                     0, "invalid label '" + text + "': expected a letter followed by letters, digits, '_' or '-'");
@@ -49,18 +49,18 @@ public final class NameParser {
      * Parses a reference to a Raft group: a stream ({@code ORDERS}), a consumer ({@code ORDERS > WORK}) or the meta
      * group ({@code meta}).
      */
-    public static GroupRef group(String text) {
+    public static GroupRef parseGroup(String text) {
         int separatorIndex = text.indexOf('>');
         if (separatorIndex < 0) {
             String name = text.strip();
-            return name.equals("meta") ? new GroupRef.Meta() : new GroupRef.Stream(assetName("stream", name));
+            return name.equals("meta") ? new GroupRef.Meta() : new GroupRef.Stream(validateAssetName("stream", name));
         }
         String stream = text.substring(0, separatorIndex).strip();
         String consumer = text.substring(separatorIndex + 1).strip();
-        return new GroupRef.Consumer(assetName("stream", stream), assetName("consumer", consumer));
+        return new GroupRef.Consumer(validateAssetName("stream", stream), validateAssetName("consumer", consumer));
     }
 
-    static String streamName(String text) {
-        return assetName("stream", text);
+    static String validateStreamName(String text) {
+        return validateAssetName("stream", text);
     }
 }

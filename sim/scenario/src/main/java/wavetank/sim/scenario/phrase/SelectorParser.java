@@ -16,15 +16,19 @@ public final class SelectorParser {
             PhrasePattern.of("minority", s -> new ServerSelector.Minority()),
             PhrasePattern.of("majority", s -> new ServerSelector.Majority()),
             PhrasePattern.of("all", s -> new ServerSelector.All()),
-            PhrasePattern.of("that server", s -> new ServerSelector.ThatServer()),
+            PhrasePattern.of("that server", s -> new ServerSelector.PreviousSelection()),
             PhrasePattern.of("meta leader", s -> new ServerSelector.LeaderOf(new GroupRef.Meta())),
-            PhrasePattern.of("leader of <group>", s -> new ServerSelector.LeaderOf(s.read(0, NameParser::group))),
+            PhrasePattern.of("leader of <group>", s -> new ServerSelector.LeaderOf(s.read(0, NameParser::parseGroup))),
             PhrasePattern.of(
-                    "one follower of <group>", s -> new ServerSelector.OneFollowerOf(s.read(0, NameParser::group))),
-            PhrasePattern.of("followers of <group>", s -> new ServerSelector.FollowersOf(s.read(0, NameParser::group))),
-            PhrasePattern.of("replicas of <group>", s -> new ServerSelector.ReplicasOf(s.read(0, NameParser::group))),
+                    "one follower of <group>",
+                    s -> new ServerSelector.OneFollowerOf(s.read(0, NameParser::parseGroup))),
             PhrasePattern.of(
-                    "non-replicas of <group>", s -> new ServerSelector.NonReplicasOf(s.read(0, NameParser::group))),
+                    "followers of <group>", s -> new ServerSelector.FollowersOf(s.read(0, NameParser::parseGroup))),
+            PhrasePattern.of(
+                    "replicas of <group>", s -> new ServerSelector.ReplicasOf(s.read(0, NameParser::parseGroup))),
+            PhrasePattern.of(
+                    "non-replicas of <group>",
+                    s -> new ServerSelector.NonReplicasOf(s.read(0, NameParser::parseGroup))),
             PhrasePattern.of("cluster <name>", s -> new ServerSelector.InCluster(s.text(0))),
             PhrasePattern.of("tag <text>", s -> new ServerSelector.Tagged(s.text(0))),
             PhrasePattern.of("any of [<list>]", s -> new ServerSelector.AnyOf(s.read(0, SelectorParser::parseList))),
@@ -81,7 +85,7 @@ public final class SelectorParser {
 
     private static String parseLabel(String text) {
         try {
-            return NameParser.label(text.substring(1));
+            return NameParser.validateLabel(text.substring(1));
         } catch (SyntaxException e) {
             throw e.shiftedBy(1);
         }

@@ -10,7 +10,7 @@ import wavetank.core.kernel.Micros;
 
 /** Parsing and formatting of durations. Values are in virtual µs. */
 public final class DurationFormat {
-    private static final String EXPECTED = "expected a value such as 250us, 1ms, 5s, 2m, 1h or 1m30s";
+    private static final String SYNTAX_HINT = "expected a value such as 250us, 1ms, 5s, 2m, 1h or 1m30s";
     private static final Pattern PART = Pattern.compile("(\\d{1,18}(?:\\.\\d{1,9})?)(us|µs|μs|ms|s|m|h)");
     private static final Pattern BARE_NUMBER = Pattern.compile("-?\\d+(\\.\\d+)?");
     private static final CharMatcher ZERO = CharMatcher.is('0');
@@ -59,7 +59,7 @@ public final class DurationFormat {
             end = part.end();
         }
         if (end == 0 || end < unsigned.length()) {
-            throw invalid(original, EXPECTED);
+            throw invalid(original, SYNTAX_HINT);
         }
         if (sum.compareTo(MAX_MICROS) > 0) {
             throw invalid(original, "must not exceed 100 years");

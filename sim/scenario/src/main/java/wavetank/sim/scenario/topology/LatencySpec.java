@@ -27,7 +27,7 @@ public sealed interface LatencySpec {
     record Normal(long mean, long deviation) implements LatencySpec {
         @Override
         public String text() {
-            return formatCall("normal", mean, deviation);
+            return formatDistribution("normal", mean, deviation);
         }
     }
 
@@ -35,14 +35,14 @@ public sealed interface LatencySpec {
     record Exponential(long min, long mean) implements LatencySpec {
         @Override
         public String text() {
-            return formatCall("exp", min, mean);
+            return formatDistribution("exp", min, mean);
         }
     }
 
     record Lognormal(long median, long p99) implements LatencySpec {
         @Override
         public String text() {
-            return formatCall("lognormal", median, p99);
+            return formatDistribution("lognormal", median, p99);
         }
     }
 
@@ -58,7 +58,7 @@ public sealed interface LatencySpec {
         }
     }
 
-    private static String formatCall(String name, long a, long b) {
+    private static String formatDistribution(String name, long a, long b) {
         return name + "(" + DurationFormat.format(a) + ", " + DurationFormat.format(b) + ")";
     }
 }

@@ -149,12 +149,12 @@ public final class YamlNode {
     /** Returns the pairs of a map with merge keys resolved. A duplicate key is an error. */
     public List<Pair> pairs() {
         if (node instanceof MappingNode) {
-            return List.copyOf(byKey().values());
+            return List.copyOf(pairsByKey().values());
         }
         throw error("expected a map, but found " + describeType());
     }
 
-    private Map<String, Pair> byKey() {
+    private Map<String, Pair> pairsByKey() {
         Map<String, Pair> pairs = new LinkedHashMap<>();
         List<YamlNode> mergedMaps = new ArrayList<>();
         for (NodeTuple tuple : ((MappingNode) node).getValue()) {
@@ -193,7 +193,7 @@ public final class YamlNode {
         if (!isMap()) {
             return Optional.empty();
         }
-        return Optional.ofNullable(byKey().get(key)).map(Pair::value);
+        return Optional.ofNullable(pairsByKey().get(key)).map(Pair::value);
     }
 
     /** Describes the node's type for use in error messages. */

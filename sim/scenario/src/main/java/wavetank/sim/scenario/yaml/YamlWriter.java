@@ -18,11 +18,11 @@ import org.snakeyaml.engine.v2.schema.CoreSchema;
 
 /** Helpers for building YAML nodes and serializing them. */
 public final class YamlWriter {
-    private static final int WIDTH = 120;
+    private static final int MAX_LINE_WIDTH = 120;
 
     private static final DumpSettings SETTINGS = DumpSettings.builder()
             .setSchema(new CoreSchema())
-            .setWidth(WIDTH)
+            .setWidth(MAX_LINE_WIDTH)
             .setIndicatorIndent(2)
             .setIndentWithIndicator(true)
             .setDereferenceAliases(true)

@@ -28,7 +28,7 @@ final class AdministrationDocsTest {
     /** For more seeds, run {@code ./wavetank sweep scenarios/administration.yaml --seeds 1..1000}. */
     private static final int CAMPAIGN_SEEDS = 40;
 
-    private static final String ONE_CLUSTER = "administration.yaml";
+    private static final String SINGLE_CLUSTER = "administration.yaml";
     private static final String SUPERCLUSTER = "administration-supercluster.yaml";
 
     private static final String OUTDATED_REPLICA_SAMPLE = "9-stream-info";
@@ -53,7 +53,7 @@ final class AdministrationDocsTest {
 
     static {
         SAMPLES.put(
-                ONE_CLUSTER,
+                SINGLE_CLUSTER,
                 List.of(
                         "1-stream-add",
                         "3-stream-step-down",
@@ -75,7 +75,7 @@ final class AdministrationDocsTest {
      * Matches a sample's header line, such as {@code $ 2: nats server report jetstream}, which selects the output of
      * the command's second execution.
      */
-    private static final Pattern COMMAND = Pattern.compile("\\$ (\\d): (.*)\n");
+    private static final Pattern COMMAND_HEADER = Pattern.compile("\\$ (\\d): (.*)\n");
 
     private static RecordingOutput run(String file, long seed, CliStyle style) {
         Scenario scenario = RunResources.scenario(file);
@@ -90,7 +90,7 @@ final class AdministrationDocsTest {
     private static String difference(String name, RecordingOutput recorder) {
         String text = RunResources.resource("page/" + name + ".txt");
         StringBuilder output = new StringBuilder();
-        Matcher command = COMMAND.matcher(text);
+        Matcher command = COMMAND_HEADER.matcher(text);
         int bodyStart = 0;
         while (command.find()) {
             output.append(recorder.output(Integer.parseInt(command.group(1)), command.group(2)));
@@ -114,26 +114,26 @@ final class AdministrationDocsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {ONE_CLUSTER, SUPERCLUSTER})
+    @ValueSource(strings = {SINGLE_CLUSTER, SUPERCLUSTER})
     void outputMatchesDocumentationSamples(String file) {
         assertThat(differences(file, run(file, 1, CliStyle.DOCS)).values()).isEmpty();
     }
 
     @ParameterizedTest
-    @CsvSource({ONE_CLUSTER + ",2,11", SUPERCLUSTER + ",2,11"})
+    @CsvSource({SINGLE_CLUSTER + ",2,11", SUPERCLUSTER + ",2,11"})
     void samplesMatchForOtherSeeds(String file, long from, long to) {
         checkSeeds(file, from, to, CliStyle.DOCS);
     }
 
     @ParameterizedTest
-    @CsvSource({ONE_CLUSTER + ",12,20", SUPERCLUSTER + ",12,20"})
+    @CsvSource({SINGLE_CLUSTER + ",12,20", SUPERCLUSTER + ",12,20"})
     void scenariosPassInModernStyle(String file, long from, long to) {
         checkSeeds(file, from, to, CliStyle.MODERN);
     }
 
     @Tag("campaign")
     @ParameterizedTest
-    @CsvSource({ONE_CLUSTER + ",DOCS", SUPERCLUSTER + ",DOCS", ONE_CLUSTER + ",MODERN", SUPERCLUSTER + ",MODERN"})
+    @CsvSource({SINGLE_CLUSTER + ",DOCS", SUPERCLUSTER + ",DOCS", SINGLE_CLUSTER + ",MODERN", SUPERCLUSTER + ",MODERN"})
     void scenariosPassForManySeeds(String file, CliStyle style) {
         checkSeeds(file, 1, CAMPAIGN_SEEDS, style);
     }

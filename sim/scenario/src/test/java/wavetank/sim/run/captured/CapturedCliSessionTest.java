@@ -108,12 +108,12 @@ final class CapturedCliSessionTest {
                 .isEmpty();
     }
 
-    private static List<String> differences(String scenario, String folder, long seed) {
+    private static List<String> differences(String scenario, String sessionName, long seed) {
         ClusterFixture fixture = ClusterFixture.start(scenario, seed);
         long start = fixture.now() + START_DELAY_MICROS;
         List<String> differences = new ArrayList<>();
         for (String line :
-                RunResources.resource("session/" + folder + ".txt").lines().toList()) {
+                RunResources.resource("session/" + sessionName + ".txt").lines().toList()) {
             Matcher step = STEP.matcher(line);
             if (line.startsWith("#")) {
                 continue;
@@ -124,20 +124,20 @@ final class CapturedCliSessionTest {
             if (step.group(2) != null) {
                 SessionActions.apply(fixture, step.group(2), fixture.server(step.group(3)));
             } else {
-                runCommand(fixture, folder, step, differences);
+                runCommand(fixture, sessionName, step, differences);
             }
         }
         return differences;
     }
 
-    private static void runCommand(ClusterFixture fixture, String folder, Matcher step, List<String> differences) {
+    private static void runCommand(ClusterFixture fixture, String sessionName, Matcher step, List<String> differences) {
         String[] answers = step.group(7) == null ? new String[0] : step.group(7).split(" ", -1);
         CommandResult result = fixture.nats(step.group(6), answers);
         if (step.group(4).equals("~")) {
             return;
         }
-        String capture = folder + "/" + step.group(5);
-        List<String> expected = OutputMasks.maskTimesAndIds(captured(capture));
+        String capture = sessionName + "/" + step.group(5);
+        List<String> expected = OutputMasks.maskTimesAndIds(readCapturedOutput(capture));
         List<String> actual = OutputMasks.maskTimesAndIds(result.text());
         if (!expected.equals(actual)) {
             differences.add(capture + " at " + step.group(1) + " s: expected\n" + String.join("\n", expected)
@@ -145,7 +145,7 @@ final class CapturedCliSessionTest {
         }
     }
 
-    private static String captured(String name) {
+    private static String readCapturedOutput(String name) {
         String sharedPath = "oracle/" + name + ".txt";
         return GoldenFiles.read(GoldenFiles.exists(sharedPath) ? sharedPath : "natscli/" + sharedPath);
     }

@@ -30,15 +30,15 @@ public final class CapturedResponseChecker {
 
     private final ClusterFixture fixture;
     private final SimConnection client;
-    private final List<String> flowMessages = new ArrayList<>();
-    private final ProtocolClient flowClient;
+    private final List<String> fastBatchResponses = new ArrayList<>();
+    private final ProtocolClient fastBatchClient;
 
     public CapturedResponseChecker(ClusterFixture fixture) {
         this.fixture = fixture;
         this.client = new SimConnection(
                 fixture.run().cluster(), fixture.run().cluster().connect(fixture.server("n1-c1"), "APP", "app"));
-        this.flowClient = TestSubscriber.subscribe(
-                fixture, "APP", "_INBOX.flow.>", (subject, received) -> flowMessages.add(received));
+        this.fastBatchClient = TestSubscriber.subscribe(
+                fixture, "APP", "_INBOX.flow.>", (subject, received) -> fastBatchResponses.add(received));
     }
 
     /** Replays each line of a capture and asserts that the response matches. */
@@ -76,14 +76,14 @@ public final class CapturedResponseChecker {
      */
     private String sendFastBatchMessage(String message, Headers headers, String body) {
         String[] parts = message.split("@");
-        flowClient.publish(
+        fastBatchClient.publish(
                 parts[0],
                 "_INBOX.flow." + parts[1] + ".$FI",
                 headers.isEmpty() ? new byte[0] : HeaderBlock.write(headers),
                 body.getBytes(StandardCharsets.UTF_8));
         fixture.advance(300 * MILLISECOND);
-        String received = String.join(" ", flowMessages);
-        flowMessages.clear();
+        String received = String.join(" ", fastBatchResponses);
+        fastBatchResponses.clear();
         return received;
     }
 

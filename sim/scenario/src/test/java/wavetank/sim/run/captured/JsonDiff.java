@@ -24,7 +24,7 @@ import tools.jackson.databind.node.ObjectNode;
 public final class JsonDiff {
     private static final String ANY_NUMBER = "<N>";
     private static final Pattern ID = Pattern.compile("N[A-Z2-7]{55}|<SERVER_ID:\\w+>|(?<=^\")\\w{22}(?=\"$)");
-    private static final Pattern GROUP = Pattern.compile("([SC])-R(\\d)([FM])-(?:\\w{8}|<RND8>)");
+    private static final Pattern RAFT_GROUP_NAME = Pattern.compile("([SC])-R(\\d)([FM])-(?:\\w{8}|<RND8>)");
     private static final Pattern TIME =
             Pattern.compile("\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d(?:\\.\\d+)?Z|<TIME>");
     private static final String ZERO_TIME = "0001-01-01T00:00:00Z";
@@ -60,7 +60,7 @@ public final class JsonDiff {
             "received_from_clients.bytes");
 
     /** Field names whose value is ignored at any path: traffic and log counters, process statistics and ports. */
-    private static final Pattern MEASUREMENTS = Pattern.compile(
+    private static final Pattern MEASUREMENT_FIELD = Pattern.compile(
             "(in|out)(_client)?_(msgs|bytes)|mem|cpu|cores|gomaxprocs|port|http_port|cluster_port|cid|rid|rtt|subscriptions|total_connections"
                     + "|committed|applied|pindex|term|pterm|last_replicated_index|cache_hit_rate|pending_size"
                     + "|inbound_connections|n\\d-c\\d|num_(subscriptions|removes|matches|inserts|cache)|(max|avg)_fanout");
@@ -69,9 +69,9 @@ public final class JsonDiff {
      * Matches the paths of arrays whose order is arbitrary, because the server builds them by iterating over a hash
      * map.
      */
-    private static final Pattern UNORDERED = Pattern.compile("\\.(accounts|missing)$");
+    private static final Pattern UNORDERED_ARRAY_PATH = Pattern.compile("\\.(accounts|missing)$");
 
-    private static final Pattern WAL = Pattern.compile(".*\\.wal\\.\\w+");
+    private static final Pattern WAL_FIELD_PATH = Pattern.compile(".*\\.wal\\.\\w+");
     private static final Pattern DURATION = Pattern.compile("\"(\\d+(\\.\\d+)?(h|ms|m|µs|ns|s))+\"");
     private static final Pattern ADDRESS = Pattern.compile("[\\w.-]+:\\d{4,5}");
     private static final Pattern DIGEST = Pattern.compile("sha256:\\w{64}");
@@ -106,7 +106,8 @@ public final class JsonDiff {
 
     /** Replaces random Raft group names with names derived from the group's kind and members. */
     private static JsonNode withNormalizedGroupNames(JsonNode object) {
-        if (object.propertyNames().stream().noneMatch(key -> GROUP.matcher(key).matches())) {
+        if (object.propertyNames().stream()
+                .noneMatch(key -> RAFT_GROUP_NAME.matcher(key).matches())) {
             return object;
         }
         Map<String, JsonNode> groups = new TreeMap<>();
@@ -114,7 +115,7 @@ public final class JsonDiff {
             JsonNode group = object.get(key);
             Set<String> members = new TreeSet<>(group.path("peers").propertyNames());
             members.add(group.path("id").asString(""));
-            String name = GROUP.matcher(key).replaceAll("$1-R$2$3-<group>") + " of " + members;
+            String name = RAFT_GROUP_NAME.matcher(key).replaceAll("$1-R$2$3-<group>") + " of " + members;
             for (int i = 2; groups.putIfAbsent(name, group) != null; i++) {
                 name = name.replaceAll(" #\\d+$", "") + " #" + i;
             }
@@ -151,7 +152,7 @@ public final class JsonDiff {
     }
 
     private void compareArrays(String path, JsonNode expected, JsonNode actual) {
-        boolean anyOrder = UNORDERED.matcher(path).find();
+        boolean anyOrder = UNORDERED_ARRAY_PATH.matcher(path).find();
         Map<String, JsonNode> expectedByName = byName(anyOrder ? sorted(expected) : expected);
         Map<String, JsonNode> actualByName = byName(anyOrder ? sorted(actual) : actual);
         for (Map.Entry<String, JsonNode> element : expectedByName.entrySet()) {
@@ -214,8 +215,8 @@ public final class JsonDiff {
         String parentAndKey = pathSegments.length < 2
                 ? key
                 : pathSegments[pathSegments.length - 2].replaceAll("\\[.*", "") + "." + key;
-        boolean isMeasurement =
-                MEASUREMENTS.matcher(key).matches() || WAL.matcher(path).matches();
+        boolean isMeasurement = MEASUREMENT_FIELD.matcher(key).matches()
+                || WAL_FIELD_PATH.matcher(path).matches();
         if (isMeasurement
                 || IGNORED_COUNTERS.contains(parentAndKey)
                 || expected.asString("").equals(ANY_NUMBER)) {
@@ -251,7 +252,7 @@ public final class JsonDiff {
         text = DURATION.matcher(text).replaceAll("<duration>");
         text = ADDRESS.matcher(text).replaceAll("<address>");
         text = TIME.matcher(text).replaceAll("<time>");
-        text = GROUP.matcher(text).replaceAll("$1-R$2$3-<group>");
+        text = RAFT_GROUP_NAME.matcher(text).replaceAll("$1-R$2$3-<group>");
         return ID.matcher(text).replaceAll("<id>");
     }
 

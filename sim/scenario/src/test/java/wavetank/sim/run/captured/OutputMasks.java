@@ -11,7 +11,7 @@ public final class OutputMasks {
      * Matches lines whose order is arbitrary, because they come from iterating over a hash map or from several servers
      * that respond at the same time.
      */
-    private static final Pattern ANY_ORDER = Pattern.compile("(Nats-[\\w-]+|Kind): |<clock> \\[|"
+    private static final Pattern UNORDERED_LINE = Pattern.compile("(Nats-[\\w-]+|Kind): |<clock> \\[|"
             + "│ n\\d-c\\d\\*? │|Replica: |(<id> )?n\\d-c\\d (rtt=|<measure>)|<clock> Nats server '|│ │ │ │ <gateway>");
 
     /**
@@ -109,7 +109,7 @@ public final class OutputMasks {
         List<String> sorted = new ArrayList<>(lines);
         int start = 0;
         for (int i = 0; i <= sorted.size(); i++) {
-            if (i == sorted.size() || !ANY_ORDER.matcher(sorted.get(i)).lookingAt()) {
+            if (i == sorted.size() || !UNORDERED_LINE.matcher(sorted.get(i)).lookingAt()) {
                 Collections.sort(sorted.subList(Math.min(start, i), i));
                 start = i + 1;
             }

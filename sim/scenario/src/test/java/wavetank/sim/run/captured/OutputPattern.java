@@ -38,7 +38,7 @@ final class OutputPattern {
     private record Line(int number, String text, Pattern pattern, List<String> names) {}
 
     /** Matches any number of lines. */
-    private static final List<Line> GAP = List.of();
+    private static final List<Line> ANY_LINES = List.of();
 
     private final List<List<Line>> parts = new ArrayList<>();
     private final String name;
@@ -47,7 +47,7 @@ final class OutputPattern {
     private List<String> output = List.of();
 
     private int furthestMismatchIndex;
-    private List<Line> expectedAtMismatch = GAP;
+    private List<Line> expectedAtMismatch = ANY_LINES;
 
     OutputPattern(String name, String text) {
         this.name = name;
@@ -65,7 +65,7 @@ final class OutputPattern {
             if (unordered) {
                 unorderedLines.add(parseLine(number, line.substring(2)));
             } else {
-                parts.add(line.matches("\\.{3,}") ? GAP : List.of(parseLine(number, line)));
+                parts.add(line.matches("\\.{3,}") ? ANY_LINES : List.of(parseLine(number, line)));
             }
         }
         if (inUnorderedBlock) {
@@ -97,7 +97,7 @@ final class OutputPattern {
     Optional<String> difference(String text) {
         output = text.stripTrailing().lines().toList();
         furthestMismatchIndex = -1;
-        expectedAtMismatch = GAP;
+        expectedAtMismatch = ANY_LINES;
         return matches(0, 0, new TreeMap<>()) ? Optional.empty() : Optional.of(report());
     }
 
@@ -123,11 +123,11 @@ final class OutputPattern {
 
     private boolean matches(int part, int index, SortedMap<String, String> bindings) {
         if (part == parts.size()) {
-            recordMismatch(index, GAP);
+            recordMismatch(index, ANY_LINES);
             return index == output.size();
         }
         List<Line> lines = parts.get(part);
-        if (!lines.equals(GAP)) {
+        if (!lines.equals(ANY_LINES)) {
             return matches(lines, part, index, bindings);
         }
         for (int next = index; next <= output.size(); next++) {

@@ -16,7 +16,7 @@ final class BackgroundCommandsTest {
             """;
 
     @Test
-    void eventsContinueAfterCliServerIsKilled() {
+    void eventsContinueAfterConnectedServerIsKilled() {
         CompletedRun outcome = CompletedRun.run(
                 SCENARIO_HEADER
                         + """
@@ -62,7 +62,7 @@ final class BackgroundCommandsTest {
     }
 
     @Test
-    void subscriptionContinuesAfterCliServerIsKilled() {
+    void subscriptionContinuesAfterConnectedServerIsKilled() {
         CompletedRun outcome = CompletedRun.run(
                 SCENARIO_HEADER
                         + """

@@ -164,7 +164,7 @@ final class BackupCommandsTest {
 
     /** The timeout and its message are those observed with the real CLI. */
     @Test
-    void backupTimesOutWhenItsServerDies(@TempDir Path folder) {
+    void backupTimesOutWhenStreamLeaderIsKilled(@TempDir Path folder) {
         fixture.nats("stream add ONE --subjects one --defaults");
         fixture.nats("pub one '{{Random 1000 1000}}' --count 200");
         SimServer leader = fixture.leaderOf(new GroupRef.Stream("ONE"));

@@ -13,7 +13,7 @@ import wavetank.sim.scenario.GroupRef;
  * Tests {@code nats} CLI commands against simulated servers, as observed with natscli v0.4.0 and nats-server 2.14.5.
  */
 final class NatsCliIntegrationTest {
-    private static final String UNBALANCED =
+    private static final String UNBALANCED_LEADERS_SCENARIO =
             """
             scenario: all streams led by one server
             clusters: [{name: C1, servers: 3}]
@@ -58,7 +58,7 @@ final class NatsCliIntegrationTest {
     }
 
     @Test
-    void accountInfoNamesTheServerAndTheAccount() {
+    void accountInfoShowsServerAndAccount() {
         String text = fixture.nats("account info --server nats://n3-c1").text();
         assertThat(text)
                 .contains(
@@ -81,7 +81,7 @@ final class NatsCliIntegrationTest {
 
     @Test
     void balanceDistributesStreamLeaders() {
-        ClusterFixture unbalanced = ClusterFixture.start(UNBALANCED, 1);
+        ClusterFixture unbalanced = ClusterFixture.start(UNBALANCED_LEADERS_SCENARIO, 1);
         CommandResult balanced = unbalanced.nats("stream cluster balance");
         assertThat(balanced.text().replaceAll("(?m)^\\d\\d:\\d\\d:\\d\\d ", ""))
                 .isEqualTo(
@@ -130,7 +130,7 @@ final class NatsCliIntegrationTest {
                 "--idle 1h --invert | 1"
             })
     void balanceFiltersStreamsByFlags(String flags, int streams) {
-        String text = ClusterFixture.start(UNBALANCED, 1)
+        String text = ClusterFixture.start(UNBALANCED_LEADERS_SCENARIO, 1)
                 .nats("stream cluster balance " + flags)
                 .text();
         assertThat(text).contains(streams == 0 ? "" : "is the lead of " + streams + " entities");

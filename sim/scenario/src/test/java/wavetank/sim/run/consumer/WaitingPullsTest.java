@@ -98,7 +98,7 @@ final class WaitingPullsTest {
      */
     @ParameterizedTest
     @CsvSource({"1, 1", "3, 0"})
-    void disconnectInOtherClusterIsNoticedLate(int secondsLater, int pending) {
+    void disconnectInOtherClusterIsDetectedWithDelay(int secondsLater, int pending) {
         ClusterFixture supercluster = ClusterFixture.start(
                 """
                 scenario: two clusters

@@ -86,14 +86,14 @@ final class DiskFaultTest {
     }
 
     @Test
-    void singleReplicaConsumerLosesStateWithItsFile() {
+    void singleReplicaConsumerLosesStateWhenItsFileIsCorrupt() {
         assertThat(ackFloor(runWithConsumerFault(
                         1, "leader of ORDERS", "tear tail: {servers: $victim, file: consumer state}")))
                 .contains("Consumer sequence: 0 Stream sequence: 0");
     }
 
     @Test
-    void replicatedConsumerGetsItsStateBackFromItsLog() {
+    void replicatedConsumerRecoversStateFromRaftLog() {
         assertThat(ackFloor(runWithConsumerFault(
                         3, "one follower of ORDERS", "tear tail: {servers: $victim, file: consumer state}")))
                 .contains("Consumer sequence: 40 Stream sequence: 40");

@@ -104,7 +104,7 @@ final class NetworkFaultTest {
      * publishes.
      */
     @Test
-    void isolatedServerLosesClientsUnlessTheyAreKept() {
+    void isolationCutsClientLinksUnlessKeepOptionIsSet() {
         String scenarioTemplate = HEAVY_LOAD_SCENARIO.replace("replicas: 3", "replicas: 1")
                 + """
                 run for: 12s
@@ -205,7 +205,7 @@ final class NetworkFaultTest {
      * and its replica lags. The other servers must elect a leader and make progress.
      */
     @Test
-    void serversOutsideCoreAreNotHealed() {
+    void serversNotListedInSettleCoreStayPartitioned() {
         String yaml =
                 """
                 timeline: [{at: 1s, partition: [[n1], [n2, n3]]}]
@@ -229,7 +229,7 @@ final class NetworkFaultTest {
 
     /** No other traffic is lost, so the servers reconnect at once and stay connected for three more ping intervals. */
     @Test
-    void unansweredPingsCloseConnection() {
+    void missingPongsCloseConnection() {
         for (String fault : List.of("drop ping", "drop pong")) {
             assertThat(isConnectedAfter(fault, 89 * SECOND)).as(fault).isTrue();
             assertThat(isConnectedAfter(fault, 90 * SECOND + SECOND / 2))

@@ -151,7 +151,7 @@ final class AdvisoryEventsTest {
     }
 
     @Test
-    void consumerStepDownUpdateAndDeleteAdvisoriesMatchCapture() {
+    void streamAndConsumerLifecycleAdvisoriesMatchRealServer() {
         createStream();
         subscribe();
         createConsumer();

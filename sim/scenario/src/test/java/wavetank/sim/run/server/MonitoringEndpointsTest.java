@@ -107,7 +107,7 @@ final class MonitoringEndpointsTest {
     }
 
     @Test
-    void cliSeesItsOwnConnection() {
+    void connectionReportIncludesCliConnection() {
         assertThat(nats("server report connections"))
                 .contains("Top 1 Connections out of 1 by subs", "│ NATS CLI Version 0.4.0 │", "│ $SYS    │");
         assertThat(nats("server report routes")).contains("Cluster Report", "│ rid:16 │");

@@ -18,13 +18,13 @@ import wavetank.sim.run.command.CommandResult;
  * timers.
  */
 final class RecoveryTimingTest {
-    private static final int QUICK_SEEDS = 10;
-    private static final int CAMPAIGN_SEEDS = 100;
+    private static final int SMALL_SEED_COUNT = 10;
+    private static final int LARGE_SEED_COUNT = 100;
 
     @Test
     void differentSeedsElectDifferentLeaders() {
         SortedSet<String> leaders = new TreeSet<>();
-        for (long seed = 1; seed <= CAMPAIGN_SEEDS; seed++) {
+        for (long seed = 1; seed <= LARGE_SEED_COUNT; seed++) {
             ClusterFixture fixture = ClusterFixture.start(ClusterFixture.FIVE_SERVERS, seed);
             fixture.nats("stream add ORDERS --subjects orders.> --replicas 3 --defaults");
             leaders.add(fixture.leaderOf(ClusterFixture.ORDERS).name());
@@ -50,7 +50,7 @@ final class RecoveryTimingTest {
 
     @Test
     void killedLeaderIsReplacedWithinOneElectionRound() {
-        DurationSamples samples = measureElections(QUICK_SEEDS);
+        DurationSamples samples = measureElections(SMALL_SEED_COUNT);
         assertThat(samples.min()).as("%s", samples).isGreaterThanOrEqualTo(3 * SECOND);
         assertThat(samples.max()).as("%s", samples).isLessThanOrEqualTo(9 * SECOND);
     }
@@ -59,7 +59,7 @@ final class RecoveryTimingTest {
     @Tag("campaign")
     @Test
     void failoverTimesMatchRealCluster() {
-        DurationSamples samples = measureElections(3 * CAMPAIGN_SEEDS);
+        DurationSamples samples = measureElections(3 * LARGE_SEED_COUNT);
         print("stream leader killed -> new leader", samples, "3.09 / 5.3 / 7.9 s");
         assertThat(samples.min()).isGreaterThanOrEqualTo(3 * SECOND);
         assertThat(samples.median()).isBetween(4_500 * MILLISECOND, 5_800 * MILLISECOND);
@@ -86,7 +86,7 @@ final class RecoveryTimingTest {
 
     @Test
     void leadershipTransferTakesMilliseconds() {
-        DurationSamples samples = measureStepDowns(QUICK_SEEDS);
+        DurationSamples samples = measureStepDowns(SMALL_SEED_COUNT);
         assertThat(samples.min()).as("%s", samples).isGreaterThanOrEqualTo(10 * MILLISECOND);
         assertThat(samples.max()).as("%s", samples).isLessThanOrEqualTo(50 * MILLISECOND);
     }
@@ -98,7 +98,7 @@ final class RecoveryTimingTest {
     @Tag("campaign")
     @Test
     void leadershipTransferTimesMatchRealCluster() {
-        DurationSamples samples = measureStepDowns(CAMPAIGN_SEEDS);
+        DurationSamples samples = measureStepDowns(LARGE_SEED_COUNT);
         print("stream step-down -> new leader", samples, "0.0168 / 0.0199 / 0.0299 s");
         assertThat(samples.min()).isGreaterThanOrEqualTo(10 * MILLISECOND);
         assertThat(samples.max()).isLessThanOrEqualTo(75 * MILLISECOND);
@@ -106,7 +106,7 @@ final class RecoveryTimingTest {
 
     @Test
     void cliShowsNewLeaderAtItsNextPoll() {
-        for (long seed = 1; seed <= QUICK_SEEDS; seed++) {
+        for (long seed = 1; seed <= SMALL_SEED_COUNT; seed++) {
             ClusterFixture fixture = ClusterFixture.start(ClusterFixture.FIVE_SERVERS_WITH_ORDERS, seed);
             SimServer oldLeader = fixture.leaderOf(ClusterFixture.ORDERS);
             long requestedAt = fixture.now();
@@ -152,8 +152,8 @@ final class RecoveryTimingTest {
     }
 
     @Test
-    void removedReplicaIsReplacedOnAFreeServer() {
-        DurationSamples samples = measureStreamPeerRemovals(QUICK_SEEDS);
+    void removedReplicaIsReplacedOnNonMemberServer() {
+        DurationSamples samples = measureStreamPeerRemovals(SMALL_SEED_COUNT);
         assertThat(samples.max()).as("%s", samples).isLessThanOrEqualTo(4 * SECOND);
     }
 
@@ -165,12 +165,12 @@ final class RecoveryTimingTest {
     @Tag("campaign")
     @Test
     void replacementCatchUpTimesMatchRealCluster() {
-        DurationSamples samples = measureStreamPeerRemovals(CAMPAIGN_SEEDS);
+        DurationSamples samples = measureStreamPeerRemovals(LARGE_SEED_COUNT);
         print("stream peer-remove -> replacement current", samples, "1.06 / 1.74 / 3.0 s");
         assertThat(samples.median()).isBetween(SECOND, 2_500 * MILLISECOND);
         assertThat(samples.count() - samples.countAbove(SECOND))
                 .as("current within one second")
-                .isLessThanOrEqualTo(CAMPAIGN_SEEDS / 4);
+                .isLessThanOrEqualTo(LARGE_SEED_COUNT / 4);
         assertThat(samples.max()).isLessThanOrEqualTo(4 * SECOND);
     }
 
@@ -207,13 +207,13 @@ final class RecoveryTimingTest {
 
     @Test
     void streamsMoveOffRemovedServer() {
-        assertThat(measureServerRemovals(QUICK_SEEDS).max()).isLessThanOrEqualTo(10 * SECOND);
+        assertThat(measureServerRemovals(SMALL_SEED_COUNT).max()).isLessThanOrEqualTo(10 * SECOND);
     }
 
     @Tag("campaign")
     @Test
     void streamsOfRemovedServerMoveForAllSeeds() {
-        DurationSamples samples = measureServerRemovals(CAMPAIGN_SEEDS);
+        DurationSamples samples = measureServerRemovals(LARGE_SEED_COUNT);
         print("server peer-remove -> streams fully replicated", samples, "not measured");
         assertThat(samples.max()).isLessThanOrEqualTo(20 * SECOND);
     }

@@ -72,7 +72,7 @@ final class MirroredWorkQueueTest {
         return subjects;
     }
 
-    private void assertReplicatedOnceAndRemoved() {
+    private void assertCopiedOnceAndRemovedFromOrigin() {
         List<String> queueSubjects = new ArrayList<>();
         List<String> interestSubjects = new ArrayList<>();
         for (int i = 1; i <= publishedCount; i++) {
@@ -86,13 +86,13 @@ final class MirroredWorkQueueTest {
     }
 
     @Test
-    void originRemovesMessagesOnceReplicated() {
+    void originRemovesMessagesAfterTheyAreCopied() {
         publish(5);
         assertThat(state("WQ").path("messages").asInt())
                 .as("acknowledged with the next heartbeat")
                 .isPositive();
         fixture.advance(2 * SECOND);
-        assertReplicatedOnceAndRemoved();
+        assertCopiedOnceAndRemovedFromOrigin();
         JsonNode consumer =
                 request("$JS.API.CONSUMER.LIST.WQ", "").path("consumers").path(0);
         assertThat(consumer.path("name").asString()).startsWith("JS_MIRROR_");
@@ -112,7 +112,7 @@ final class MirroredWorkQueueTest {
         fixture.advance(MINUTE);
         publish(3);
         fixture.advance(4 * MINUTE);
-        assertReplicatedOnceAndRemoved();
+        assertCopiedOnceAndRemovedFromOrigin();
     }
 
     @Test
@@ -123,7 +123,7 @@ final class MirroredWorkQueueTest {
         request("$JS.API.STREAM.LEADER.STEPDOWN.S", "");
         publish(2);
         fixture.advance(4 * MINUTE);
-        assertReplicatedOnceAndRemoved();
+        assertCopiedOnceAndRemovedFromOrigin();
         assertThat(before).hasSize(1);
         assertThat(request("$JS.API.CONSUMER.NAMES.WQ", "").path("consumers")).isEqualTo(before);
     }
@@ -138,7 +138,7 @@ final class MirroredWorkQueueTest {
         fixture.advance(60 * SECOND);
         publish(2);
         fixture.advance(10 * SECOND);
-        assertReplicatedOnceAndRemoved();
+        assertCopiedOnceAndRemovedFromOrigin();
     }
 
     @Test

@@ -33,7 +33,7 @@ import wavetank.sim.scenario.GroupRef;
 /** Tests the stream snapshot and restore API. The {@code shop} backup was created by nats-server 2.14.5. */
 final class StreamBackupRestoreTest {
     private static final byte[] SHOP_ARCHIVE = archive();
-    private static final String SHOP_META = RunResources.resource("/backup/shop.json");
+    private static final String SHOP_METADATA = RunResources.resource("/backup/shop.json");
 
     private static byte[] archive() {
         try (InputStream in = StreamBackupRestoreTest.class.getResourceAsStream("/backup/shop.tar.s2")) {
@@ -47,8 +47,8 @@ final class StreamBackupRestoreTest {
         return ClusterFixture.start("scenario: backups\nclusters: [{name: C1, servers: " + count + "}]\n", 7);
     }
 
-    private static String metaWithReplicas(int count) {
-        return SHOP_META.replace("\"num_replicas\": 1", "\"num_replicas\": " + count);
+    private static String metadataWithReplicas(int count) {
+        return SHOP_METADATA.replace("\"num_replicas\": 1", "\"num_replicas\": " + count);
     }
 
     private static JsonNode request(ClusterFixture fixture, String apiSubject) {
@@ -74,7 +74,7 @@ final class StreamBackupRestoreTest {
     @Test
     void realBackupIsRestoredToAllReplicas() {
         ClusterFixture fixture = clusterOf(3);
-        String response = new BackupClient(fixture).restore("SHOP", metaWithReplicas(3), SHOP_ARCHIVE);
+        String response = new BackupClient(fixture).restore("SHOP", metadataWithReplicas(3), SHOP_ARCHIVE);
         assertThat(CapturedJson.parse(response).path("state").path("messages").asInt())
                 .isEqualTo(10);
         fixture.advance(5 * SECOND);
@@ -93,7 +93,7 @@ final class StreamBackupRestoreTest {
     @ValueSource(ints = {1, 3})
     void restoredConsumersKeepTheirState(int servers) {
         ClusterFixture fixture = clusterOf(servers);
-        new BackupClient(fixture).restore("SHOP", metaWithReplicas(servers), SHOP_ARCHIVE);
+        new BackupClient(fixture).restore("SHOP", metadataWithReplicas(servers), SHOP_ARCHIVE);
         fixture.advance(SECOND);
         JsonNode consumerInfo = request(fixture, "CONSUMER.INFO.SHOP.PICK");
         assertThat(consumerInfo.path("delivered").path("consumer_seq").asInt()).isEqualTo(5);
@@ -111,19 +111,19 @@ final class StreamBackupRestoreTest {
     void backupAndRestoreRoundTrip() {
         ClusterFixture fixture = clusterOf(3);
         BackupClient client = new BackupClient(fixture);
-        client.restore("SHOP", metaWithReplicas(3).replace("\"max_msgs\": 12", "\"max_msgs\": -1"), SHOP_ARCHIVE);
+        client.restore("SHOP", metadataWithReplicas(3).replace("\"max_msgs\": 12", "\"max_msgs\": -1"), SHOP_ARCHIVE);
         List<String> events = new ArrayList<>();
         TestSubscriber.subscribe(fixture, "APP", "$JS.EVENT.ADVISORY.STREAM.>", (subject, body) -> events.add(subject));
 
         publishMessages(fixture, 20);
         JsonNode before = request(fixture, "STREAM.INFO.SHOP");
 
-        String meta = client.requestBackup("SHOP", 2_048);
+        String metadata = client.requestBackup("SHOP", 2_048);
         StringBuilder finalStatus = new StringBuilder();
         byte[] archive = client.receiveBackup(true, finalStatus);
         assertThat(finalStatus).hasToString("NATS/1.0 204");
         request(fixture, "STREAM.DELETE.SHOP");
-        client.restore("SHOP", meta, archive);
+        client.restore("SHOP", metadata, archive);
         fixture.advance(SECOND);
 
         JsonNode after = request(fixture, "STREAM.INFO.SHOP");
@@ -145,7 +145,7 @@ final class StreamBackupRestoreTest {
     void backupStopsWhenChunksAreNotAcknowledged() {
         ClusterFixture fixture = clusterOf(3);
         BackupClient client = new BackupClient(fixture);
-        client.restore("SHOP", SHOP_META, SHOP_ARCHIVE);
+        client.restore("SHOP", SHOP_METADATA, SHOP_ARCHIVE);
         publishMessages(fixture, 5);
         client.requestBackup("SHOP", 2_048);
         StringBuilder finalStatus = new StringBuilder();
@@ -157,7 +157,7 @@ final class StreamBackupRestoreTest {
     void abandonedBackupDoesNotBlockNextOne() {
         ClusterFixture fixture = clusterOf(3);
         BackupClient client = new BackupClient(fixture);
-        client.restore("SHOP", SHOP_META, SHOP_ARCHIVE);
+        client.restore("SHOP", SHOP_METADATA, SHOP_ARCHIVE);
         publishMessages(fixture, 5);
         client.requestBackup("SHOP", 2_048);
         client.unsubscribe();
@@ -170,10 +170,10 @@ final class StreamBackupRestoreTest {
     void restoreWithoutChunksCreatesNoStream() {
         ClusterFixture fixture = clusterOf(1);
         BackupClient client = new BackupClient(fixture);
-        client.beginRestore("SHOP", SHOP_META);
+        client.beginRestore("SHOP", SHOP_METADATA);
         fixture.advance(6 * SECOND);
         assertThat(request(fixture, "STREAM.NAMES").path("total").asInt()).isZero();
-        assertThat(client.restore("SHOP", SHOP_META, SHOP_ARCHIVE)).contains("\"messages\":10");
+        assertThat(client.restore("SHOP", SHOP_METADATA, SHOP_ARCHIVE)).contains("\"messages\":10");
     }
 
     @Test
@@ -189,7 +189,7 @@ final class StreamBackupRestoreTest {
                         clock,
                         0)
                 .forEachRemaining(archive::writeBytes);
-        assertThat(new BackupClient(clusterOf(3)).restore("SHOP", metaWithReplicas(3), archive.toByteArray()))
+        assertThat(new BackupClient(clusterOf(3)).restore("SHOP", metadataWithReplicas(3), archive.toByteArray()))
                 .contains("10062", "the simulator supports at most 33554432");
     }
 
@@ -197,7 +197,7 @@ final class StreamBackupRestoreTest {
     void crashDuringRestoreLeavesEmptyStream() {
         ClusterFixture fixture = clusterOf(3);
         BackupClient client = new BackupClient(fixture);
-        client.beginRestore("SHOP", metaWithReplicas(3));
+        client.beginRestore("SHOP", metadataWithReplicas(3));
         List<SimServer> servers = fixture.run().cluster().servers();
         servers.forEach(fixture::kill);
         fixture.advance(SECOND);

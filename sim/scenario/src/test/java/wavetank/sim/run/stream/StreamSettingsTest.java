@@ -68,7 +68,7 @@ final class StreamSettingsTest {
 
     /** Sends each group of messages without waiting for responses. In the capture, blank lines separate the groups. */
     @Test
-    void publishChecksIncludeInFlightMessages() {
+    void publishValidationAccountsForInFlightMessages() {
         SoftAssertions softly = new SoftAssertions();
         for (String group :
                 RunResources.resource("captured/concurrent-publishes.tsv").split("\n\n")) {
@@ -178,7 +178,7 @@ final class StreamSettingsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"STREAM.LIST", "STREAM.NAMES", "CONSUMER.LIST.P", "CONSUMER.NAMES.P"})
-    void rejectedListRequestHasEmptyPaging(String list) {
+    void rejectedListRequestReturnsZeroPagingFields(String list) {
         assertThat(checker.request("$JS.API." + list, Headers.NONE, "{\"offset\":\"x\"}"))
                 .contains("10025", "\"total\":0,\"offset\":0,\"limit\":0");
     }

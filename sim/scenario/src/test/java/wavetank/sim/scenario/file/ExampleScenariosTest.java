@@ -60,7 +60,7 @@ final class ExampleScenariosTest {
         assertThat(scenario.timeline().get(0).action())
                 .contains(
                         new Action.Kill(new ServerSelector.LeaderOf(new GroupRef.Stream("ORDERS")), Optional.empty()));
-        assertThat(scenario.timeline().get(0).as()).contains("victim");
+        assertThat(scenario.timeline().get(0).label()).contains("victim");
         assertThat(scenario.timeline().get(1).trigger()).isInstanceOf(Trigger.OnCondition.class);
         assertThat(scenario.timeline().get(1).action()).isEmpty();
         assertThat(scenario.timeline().get(2).trigger()).isEqualTo(new Trigger.After(30_000_000));
@@ -75,7 +75,7 @@ final class ExampleScenariosTest {
     @Test
     void flowListsOfExpectationsAreReadAsPairs() {
         assertThat(example(2).expect().get(0).expectation())
-                .isEqualTo(new Expectation.Time(
+                .isEqualTo(new Expectation.DurationStatistic(
                         Expectation.Statistic.P99,
                         Expectation.TimeMetric.PUBLISH_LATENCY,
                         NumericComparison.of(Operator.AT_MOST, 20_000)));
@@ -90,7 +90,7 @@ final class ExampleScenariosTest {
         assertThat(partition.direction()).isEqualTo(Direction.BOTH);
         assertThat(partition.mode()).isEqualTo(PartitionMode.BLACKHOLE);
         assertThat(partition.text()).isEqualTo("partition [n1, n2] | [n3, n4, n5]");
-        assertThat(scenario.timeline().get(0).forMicros()).hasValue(40_000_000);
+        assertThat(scenario.timeline().get(0).faultDurationMicros()).hasValue(40_000_000);
     }
 
     @Test
@@ -103,9 +103,10 @@ final class ExampleScenariosTest {
                         new ServerSelector.All(), 1_000_000, UnsyncedWrites.LOSE, Optional.empty()));
         assertThat(scenario.allow()).hasSize(6);
         assertThat(scenario.expect().get(0).expectation())
-                .isEqualTo(new Expectation.InSeeds(
+                .isEqualTo(new Expectation.MinimumPassRate(
                         new Expectation.Count(CountMetric.LOST, NumericComparison.of(Operator.MORE, 0)), 90));
-        assertThat(scenario.expect().get(1).expectation()).isEqualTo(new Expectation.LostOnlyBefore(120_000_000, "F1"));
+        assertThat(scenario.expect().get(1).expectation())
+                .isEqualTo(new Expectation.LossLimitedToWindowBeforeFault(120_000_000, "F1"));
     }
 
     @Test

@@ -81,7 +81,7 @@ final class ScenarioFormatPageTest {
     @Test
     void listsEveryExpectation() throws IOException {
         ExpectationParser parser = new ExpectationParser(new TemplateParser(label -> false));
-        assertCoversAllTypes("Expectations", parser::parse, Expectation.class, Expectation.Holds.class);
+        assertCoversAllTypes("Expectations", parser::parse, Expectation.class, Expectation.ConditionHolds.class);
         assertThat(section("Expectations"))
                 .contains(keywords(Expectation.CountMetric.values()))
                 .contains(keywords(Expectation.TimeMetric.values()))

@@ -62,7 +62,7 @@ final class PhraseParsersTest {
     }
 
     @Test
-    void errorInNestedSelectorHasItsOffset() {
+    void errorInNestedSelectorReportsOffsetInWholeText() {
         assertThatThrownBy(() -> SelectorParser.parse("all but [n1, leadr of X]"))
                 .isInstanceOfSatisfying(
                         SyntaxException.class, e -> assertThat(e.offset()).isEqualTo(12))
@@ -113,25 +113,27 @@ final class PhraseParsersTest {
     @Test
     void readsEveryKindOfExpectation() {
         assertThat(expectation("no violations")).isInstanceOf(Expectation.NoViolations.class);
-        assertThat(expectation("n4 holds no replica")).isInstanceOf(Expectation.Holds.class);
-        assertThat(expectation("ORDERS has 3 replicas and ORDERS is current")).isInstanceOf(Expectation.Holds.class);
-        assertThat(expectation("lost only in the 2m before F1")).isInstanceOf(Expectation.LostOnlyBefore.class);
+        assertThat(expectation("n4 holds no replica")).isInstanceOf(Expectation.ConditionHolds.class);
+        assertThat(expectation("ORDERS has 3 replicas and ORDERS is current"))
+                .isInstanceOf(Expectation.ConditionHolds.class);
+        assertThat(expectation("lost only in the 2m before F1"))
+                .isInstanceOf(Expectation.LossLimitedToWindowBeforeFault.class);
         assertThat(expectation("meta leader changed: <= 2"))
                 .isEqualTo(
                         new Expectation.LeaderChanges(new GroupRef.Meta(), NumericComparison.of(Operator.AT_MOST, 2)));
-        assertThat(expectation("ORDERS leader changed")).isInstanceOf(Expectation.Holds.class);
+        assertThat(expectation("ORDERS leader changed")).isInstanceOf(Expectation.ConditionHolds.class);
         assertThat(expectation("new leader of ORDERS within: 20s"))
                 .isEqualTo(new Expectation.NewLeaderWithin(ORDERS, 20_000_000));
         assertThat(expectation("replicas of ORDERS: equal")).isEqualTo(new Expectation.ReplicasEqual("ORDERS"));
         assertThat(expectation("publish errors: <= 50")).isInstanceOf(Expectation.Count.class);
-        assertThat(expectation("max catch-up time: <= 20ms")).isInstanceOf(Expectation.Time.class);
-        assertThat(expectation("acked by n1 during F1: 0")).isInstanceOf(Expectation.AckedBy.class);
+        assertThat(expectation("max catch-up time: <= 20ms")).isInstanceOf(Expectation.DurationStatistic.class);
+        assertThat(expectation("acked by n1 during F1: 0")).isInstanceOf(Expectation.AckCountDuringFault.class);
         assertThat(expectation("output of last command equals: a/b.txt"))
                 .isEqualTo(new Expectation.OutputEquals("a/b.txt"));
         assertThat(expectation("command fails")).isInstanceOf(Expectation.CommandFails.class);
         assertThat(expectation("command fails: peer remap failed (10075)"))
                 .isInstanceOf(Expectation.CommandFails.class);
-        assertThat(expectation("lost > 0 in at least 90% of seeds")).isInstanceOf(Expectation.InSeeds.class);
+        assertThat(expectation("lost > 0 in at least 90% of seeds")).isInstanceOf(Expectation.MinimumPassRate.class);
     }
 
     @Test

@@ -38,7 +38,7 @@ final class CapturedApiTest {
             print(entry.getKey(), replay, diff.fieldCount(), diff.differences().size());
             for (String difference : diff.differences()) {
                 String text = entry.getKey().substring(0, 2) + "/" + difference;
-                if (knownDifferences.stream().noneMatch(k -> k.covers(text))) {
+                if (knownDifferences.stream().noneMatch(k -> k.matchAndMarkUsed(text))) {
                     undocumented.add(text);
                 }
             }
@@ -96,10 +96,10 @@ final class CapturedApiTest {
             this.pattern = Pattern.compile(pattern);
         }
 
-        boolean covers(String difference) {
-            boolean covers = pattern.matcher(difference).find();
-            used |= covers;
-            return covers;
+        boolean matchAndMarkUsed(String difference) {
+            boolean matches = pattern.matcher(difference).find();
+            used |= matches;
+            return matches;
         }
     }
 

@@ -50,7 +50,7 @@ final class CapturedRealCliTest {
      * Number of unexplained mismatches that is tolerated, because on a busy machine the CLI can start late and see a
      * different state.
      */
-    private static final int MAX_DIFFERING_COMMANDS = 15;
+    private static final int MAX_UNEXPLAINED_MISMATCHES = 15;
 
     private static final Pattern JSON_START = Pattern.compile("\\{|\\[\\s*[]\\[{\"]");
 
@@ -78,7 +78,7 @@ final class CapturedRealCliTest {
      * The capture folders that take longest to replay. They start first, so that none of them is left running alone at
      * the end.
      */
-    private static final Set<String> LONG_SESSIONS = Set.of(
+    private static final Set<String> SLOWEST_FOLDERS = Set.of(
             "01-docs-supercluster", "02-admin-five-servers", "03-reports-many-streams", "05-errors", "18-errors");
 
     private static final int PARALLEL_SESSIONS = 6;
@@ -280,13 +280,13 @@ final class CapturedRealCliTest {
                 "real CLI against simulated servers: %d commands match the capture, %d differ for a known reason, %d differ, %d not compared%n",
                 matchCount, knownMismatches.size(), unknownMismatches.size(), skippedCount);
         assertThat(matchCount).isGreaterThanOrEqualTo(FOLDER_FILTER.isEmpty() ? MIN_MATCHING_COMMANDS : 1);
-        assertThat(unknownMismatches).hasSizeLessThanOrEqualTo(MAX_DIFFERING_COMMANDS);
+        assertThat(unknownMismatches).hasSizeLessThanOrEqualTo(MAX_UNEXPLAINED_MISMATCHES);
     }
 
     private static List<CliRunner> replayAll(RealNatsCli cli, Map<String, CommandCapture> captures)
             throws InterruptedException, ExecutionException {
         SortedMap<String, Consumer<CliRunner>> sessions =
-                new TreeMap<>(Comparator.comparing((String folder) -> !LONG_SESSIONS.contains(folder))
+                new TreeMap<>(Comparator.comparing((String folder) -> !SLOWEST_FOLDERS.contains(folder))
                         .thenComparing(Comparator.naturalOrder()));
         CapturedApiTest.SEEDS.forEach(
                 (folder, seed) -> sessions.put(folder, runner -> ExchangeReplay.replay(folder, seed, runner)));

@@ -305,15 +305,15 @@ final class ExchangeReplay {
         exchangeCount++;
         if (expected.has("_harness_error")) {
             differences.compareValue(
-                    capture + " response", timedOutInCapture ? "none" : "no responders", outcome(responses));
+                    capture + " response", timedOutInCapture ? "none" : "no responders", describeOutcome(responses));
         } else if (responses.bodies.isEmpty()) {
-            differences.recordMissing(capture + " (" + outcome(responses) + ")", expected);
+            differences.recordMissing(capture + " (" + describeOutcome(responses) + ")", expected);
         } else {
             differences.compare(capture, expected, CapturedJson.parse(responses.bodies.get(0)));
         }
     }
 
-    private static String outcome(ResponseCollector responses) {
+    private static String describeOutcome(ResponseCollector responses) {
         return responses.sawNoResponders ? "no responders" : responses.count() == 0 ? "none" : "a response";
     }
 
@@ -330,7 +330,7 @@ final class ExchangeReplay {
         exchangeCount++;
         JsonNode expected = CaptureFiles.json(folder, capture);
         if (expected.has("_harness_error")) {
-            differences.compareValue(capture + " response", "none", outcome(responses));
+            differences.compareValue(capture + " response", "none", describeOutcome(responses));
             return;
         }
         JsonNode data = responses.bodies.isEmpty()
@@ -365,7 +365,7 @@ final class ExchangeReplay {
         List<JsonNode> expected = new ArrayList<>();
         for (JsonNode response : captured) {
             if (isNoResponders(response)) {
-                differences.compareValue(path + " response", "no responders", outcome(collector));
+                differences.compareValue(path + " response", "no responders", describeOutcome(collector));
                 return;
             }
             if (response.path("_payload").isNull()) {
@@ -387,7 +387,7 @@ final class ExchangeReplay {
 
     private static String status(ResponseCollector responses) {
         if (responses.deliveries.isEmpty()) {
-            return outcome(responses);
+            return describeOutcome(responses);
         }
         Headers headers = responses.deliveries.get(0).headers();
         return headers.get("Status") + " " + headers.get("Description");
@@ -500,11 +500,11 @@ final class ExchangeReplay {
         List<SimServer> peers = fixture.run().inspector().peers(group);
         return peers.size() == replicas
                 && fixture.run().inspector().isCurrent(group)
-                && peers.stream().allMatch(peer -> isApplying(group, peer));
+                && peers.stream().allMatch(peer -> isApplyingEntries(group, peer));
     }
 
     /** Returns false for a replica that is catching up, which applies no entries and cannot become leader. */
-    private boolean isApplying(GroupRef group, SimServer server) {
+    private boolean isApplyingEntries(GroupRef group, SimServer server) {
         RaftView view = fixture.run().inspector().view(server, group);
         return view == null || !view.isPaused();
     }
@@ -523,7 +523,7 @@ final class ExchangeReplay {
                     .runUntil(
                             fixture.now() + CATCH_UP_TIMEOUT,
                             () -> fixture.run().inspector().isCurrent(group, serverIndex)
-                                    && isApplying(group, fixture.server(server)));
+                                    && isApplyingEntries(group, fixture.server(server)));
             SimServer target = fixture.leader(group).orElse(fixture.server(server));
             fixture.request(
                     target,

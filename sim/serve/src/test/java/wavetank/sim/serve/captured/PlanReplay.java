@@ -40,7 +40,7 @@ final class PlanReplay {
      * By plan name, a scenario line that selects the same meta leader as in the capture. Only plans whose output shows
      * the meta leader need one.
      */
-    private static final Map<String, String> META_LEADERS = Map.of("servers", "meta leader: n2-c1\n");
+    private static final Map<String, String> META_LEADER_SCENARIO_LINES = Map.of("servers", "meta leader: n2-c1\n");
 
     private final String folder;
     private final ClusterFixture fixture;
@@ -70,8 +70,8 @@ final class PlanReplay {
      */
     static void replay(String plan, String folder, RealNatsCli cli, ExchangeReplay.CliDriver driver) {
         List<String> lines = lines(plan);
-        ClusterFixture fixture =
-                ClusterFixture.startUnchecked(scenario(lines.get(0)) + META_LEADERS.getOrDefault(plan, ""), 1);
+        ClusterFixture fixture = ClusterFixture.startUnchecked(
+                scenario(lines.get(0)) + META_LEADER_SCENARIO_LINES.getOrDefault(plan, ""), 1);
         fixture.advance(INITIAL_AGE);
         PlanReplay replay = new PlanReplay(folder, fixture, cli, driver);
         try (replay.served) {

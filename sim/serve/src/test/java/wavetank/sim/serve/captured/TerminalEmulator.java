@@ -27,7 +27,7 @@ final class TerminalEmulator implements ServedRun.Interaction {
      * Time without output before a key is typed. The CLI discards input that arrives before it has read the cursor
      * position.
      */
-    private static final long PAUSE_NANOS = 40_000_000;
+    private static final long IDLE_BEFORE_KEYSTROKE_NANOS = 40_000_000;
 
     private static final long TIMEOUT_NANOS = 8_000_000_000L;
 
@@ -53,7 +53,9 @@ final class TerminalEmulator implements ServedRun.Interaction {
                 output.write(stdout.readNBytes(stdout.available()));
                 scanned = respondToCursorQueries(script, output.toString(StandardCharsets.UTF_8), scanned);
                 lastActivity = System.nanoTime();
-            } else if (idleNanos > PAUSE_NANOS && isPromptingFor(output, keysSent) && isInRawMode(script)) {
+            } else if (idleNanos > IDLE_BEFORE_KEYSTROKE_NANOS
+                    && isPromptingFor(output, keysSent)
+                    && isInRawMode(script)) {
                 type(script, promptCapture.keys().get(keysSent++));
                 lastActivity = System.nanoTime();
             } else if (idleNanos > TIMEOUT_NANOS
@@ -98,11 +100,11 @@ final class TerminalEmulator implements ServedRun.Interaction {
     }
 
     /** Returns whether the current prompt is the one at which this keystroke was captured. */
-    private boolean isPromptingFor(ByteArrayOutputStream output, int key) {
-        if (key < 0 || key >= promptCapture.keys().size()) {
+    private boolean isPromptingFor(ByteArrayOutputStream output, int keystrokeIndex) {
+        if (keystrokeIndex < 0 || keystrokeIndex >= promptCapture.keys().size()) {
             return false;
         }
-        String question = lastQuestion(promptCapture.screens().get(key));
+        String question = lastQuestion(promptCapture.screens().get(keystrokeIndex));
         return !question.isEmpty()
                 && lastQuestion(ScreenEmulator.render(output.toString(StandardCharsets.UTF_8)))
                         .equals(question);

@@ -5,7 +5,7 @@ import wavetank.core.raft.RaftView;
 import wavetank.sim.check.Invariant;
 
 /** Checks that each member's persisted term never decreases and that it votes at most once per term (S7). */
-final class TermVoteTracker {
+final class TermVoteChecker {
     private final GroupViolationReporter reporter;
 
     /** The last observed term of each server. */
@@ -13,7 +13,7 @@ final class TermVoteTracker {
 
     private final int[] votes;
 
-    TermVoteTracker(int servers, GroupViolationReporter reporter) {
+    TermVoteChecker(int servers, GroupViolationReporter reporter) {
         this.reporter = reporter;
         this.terms = new long[servers];
         this.votes = new int[servers];

@@ -30,7 +30,7 @@ import wavetank.sim.scenario.text.ShellWords;
  * @param checkInvariants whether invariants are checked
  * @param until the stop time in virtual µs from the start of the timeline, if any
  */
-public record RunRecord(
+public record RunInputs(
         String file, String text, long seed, CliStyle style, boolean checkInvariants, OptionalLong until) {
     private static final String TYPE = "run";
     private static final JsonFactory FACTORY = new JsonFactory();
@@ -47,7 +47,7 @@ public record RunRecord(
     }
 
     /** Writes the header and returns the output that records the events. Lines are passed without terminators. */
-    RunOutput recorder(Scenario scenario, Consumer<String> lines) {
+    RunOutput startRecording(Scenario scenario, Consumer<String> lines) {
         lines.accept(header());
         return new JsonRunOutput(scenario, style, line -> lines.accept(line.stripTrailing()));
     }
@@ -77,13 +77,13 @@ public record RunRecord(
      *
      * @throws UsageException if the header is corrupt
      */
-    public static RunRecord parse(String line) {
+    public static RunInputs parse(String line) {
         Map<String, String> fields = parseFields(line);
-        return new RunRecord(
+        return new RunInputs(
                 field(fields, "file"),
                 field(fields, "scenario"),
                 longField(fields, "seed"),
-                CliStyle.forName(field(fields, "style")).orElseThrow(() -> corruptRecord("style")),
+                CliStyle.forName(field(fields, "style")).orElseThrow(() -> corruptRecordingError("style")),
                 field(fields, "checks").equals("true"),
                 fields.containsKey("until_us") ? OptionalLong.of(longField(fields, "until_us")) : OptionalLong.empty());
     }
@@ -105,16 +105,16 @@ public record RunRecord(
     private static String field(Map<String, String> fields, String name) {
         String value = fields.get(name);
         if (value == null) {
-            throw corruptRecord(name);
+            throw corruptRecordingError(name);
         }
         return value;
     }
 
     private static long longField(Map<String, String> fields, String name) {
-        return Optional.ofNullable(Longs.tryParse(field(fields, name))).orElseThrow(() -> corruptRecord(name));
+        return Optional.ofNullable(Longs.tryParse(field(fields, name))).orElseThrow(() -> corruptRecordingError(name));
     }
 
-    private static UsageException corruptRecord(String field) {
+    private static UsageException corruptRecordingError(String field) {
         return new UsageException("the recording is corrupt: missing or invalid '" + field + "' in its header");
     }
 
@@ -128,7 +128,7 @@ public record RunRecord(
      */
     public void replay(Consumer<String> lines, Optional<Consumer<String>> trace) {
         Scenario scenario = scenario();
-        ScenarioRun run = new ScenarioRun(scenario, seed, style, recorder(scenario, lines), checkInvariants);
+        ScenarioRun run = new ScenarioRun(scenario, seed, style, startRecording(scenario, lines), checkInvariants);
         trace.ifPresent(run::trace);
         run.run(until);
     }
