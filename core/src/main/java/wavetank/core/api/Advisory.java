@@ -2,7 +2,6 @@ package wavetank.core.api;
 
 import java.time.Instant;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import wavetank.core.api.common.ClientInfo;
 import wavetank.core.api.common.PeerInfo;
 import wavetank.core.api.monitor.DataStats;
@@ -264,31 +263,57 @@ public sealed interface Advisory {
         }
     }
 
-    /** Start of a stream backup or restore. {@code state} is the state being backed up, or null for a restore. */
-    record BackupStarted(String stream, @Nullable StreamState state, ClientInfo client, String domain)
-            implements Advisory {
+    /** Start of a stream backup. {@code state} is the state that is backed up. */
+    record BackupStarted(String stream, StreamState state, ClientInfo client, String domain) implements Advisory {
         @Override
         public String type() {
-            return JETSTREAM_TYPE_PREFIX + (state == null ? "restore_create" : "snapshot_create");
+            return JETSTREAM_TYPE_PREFIX + "snapshot_create";
         }
 
         @Override
         public String subject() {
-            return SUBJECT_PREFIX + (state == null ? "STREAM.RESTORE_CREATE." : "STREAM.SNAPSHOT_CREATE.") + stream;
+            return SUBJECT_PREFIX + "STREAM.SNAPSHOT_CREATE." + stream;
         }
     }
 
-    /** Completion of a stream backup or restore. {@code bytes} is the number of bytes restored, or −1 for a backup. */
-    record BackupCompleted(String stream, Instant start, Instant end, long bytes, ClientInfo client, String domain)
+    /** Completion of a stream backup. */
+    record BackupCompleted(String stream, Instant start, Instant end, ClientInfo client, String domain)
             implements Advisory {
         @Override
         public String type() {
-            return JETSTREAM_TYPE_PREFIX + (bytes < 0 ? "snapshot_complete" : "restore_complete");
+            return JETSTREAM_TYPE_PREFIX + "snapshot_complete";
         }
 
         @Override
         public String subject() {
-            return SUBJECT_PREFIX + (bytes < 0 ? "STREAM.SNAPSHOT_COMPLETE." : "STREAM.RESTORE_COMPLETE.") + stream;
+            return SUBJECT_PREFIX + "STREAM.SNAPSHOT_COMPLETE." + stream;
+        }
+    }
+
+    /** Start of a stream restore. */
+    record RestoreStarted(String stream, ClientInfo client, String domain) implements Advisory {
+        @Override
+        public String type() {
+            return JETSTREAM_TYPE_PREFIX + "restore_create";
+        }
+
+        @Override
+        public String subject() {
+            return SUBJECT_PREFIX + "STREAM.RESTORE_CREATE." + stream;
+        }
+    }
+
+    /** Completion of a stream restore. {@code bytes} is the size of the received archive. */
+    record RestoreCompleted(String stream, Instant start, Instant end, long bytes, ClientInfo client, String domain)
+            implements Advisory {
+        @Override
+        public String type() {
+            return JETSTREAM_TYPE_PREFIX + "restore_complete";
+        }
+
+        @Override
+        public String subject() {
+            return SUBJECT_PREFIX + "STREAM.RESTORE_COMPLETE." + stream;
         }
     }
 

@@ -111,7 +111,7 @@ final class BackupApi {
                             .publish(
                                     account,
                                     new Advisory.BackupCompleted(
-                                            stream, start, now(), -1, call.client(), api.spec.domain()));
+                                            stream, start, now(), call.client(), api.spec.domain()));
                 });
         api.server.transferSubjects().subscribe(account, ackSubject, (payload, reply) -> sender.onAck());
         inProgress.add(key(hosted));

@@ -119,9 +119,8 @@ final class StreamRestoreSession implements StateMachine {
         server.advisories()
                 .publish(
                         assignment.account(),
-                        new Advisory.BackupStarted(
+                        new Advisory.RestoreStarted(
                                 assignment.name(),
-                                null,
                                 assignment.client(),
                                 server.spec().domain()));
         chunkSubject = CHUNK_SUBJECT_PREFIX + assignment.name() + "."
@@ -284,7 +283,7 @@ final class StreamRestoreSession implements StateMachine {
         server.advisories()
                 .publish(
                         assignment.account(),
-                        new Advisory.BackupCompleted(
+                        new Advisory.RestoreCompleted(
                                 assignment.name(),
                                 startTime,
                                 now(),

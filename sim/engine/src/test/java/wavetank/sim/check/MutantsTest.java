@@ -98,7 +98,7 @@ class MutantsTest {
                         new Mutant()
                                 .with(
                                         "raft.node.CatchupHandler",
-                                        "if (from < node.log.first()) {",
+                                        "if (startIndex < node.log.first()) {",
                                         "if (node.storage.snapshot() != null) {")
                                 .with(
                                         "raft.node.LogConflictResolver",
@@ -123,7 +123,7 @@ class MutantsTest {
                         new Mutant()
                                 .with(
                                         "raft.state.CatchupState",
-                                        "return now - progressAt > STALL_TIMEOUT;",
+                                        "return now - lastProgressAt > STALL_TIMEOUT;",
                                         "return false;")));
     }
 

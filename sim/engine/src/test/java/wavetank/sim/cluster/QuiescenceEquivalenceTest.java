@@ -26,7 +26,7 @@ class QuiescenceEquivalenceTest {
         ".*leaderState.(acks|proposals|cachedPeerState|spareCatchup|lastAppendAt|announcedAt)",
         ".*tally",
         ".*electionTimer.encodedDeadline",
-        ".*members.(progress|solePeer|solePeerContact)",
+        ".*members.(progress|onlyTrackedPeer|onlyTrackedPeerLastContact)",
         ".*log.(slots|commitOffsets|olderRuns|runStart|runTerm)"
     };
 

@@ -112,9 +112,17 @@ public final class AdvisoryJson {
             writeAssetNames(out, "", completed.stream(), "");
             out.time("start", completed.start());
             out.time("end", completed.end());
-            if (completed.bytes() >= 0) {
-                out.number("bytes", completed.bytes());
-            }
+            out.object("client", nested -> writeRequester(nested, completed.client()));
+            out.stringUnlessEmpty("domain", completed.domain());
+        } else if (advisory instanceof Advisory.RestoreStarted started) {
+            writeAssetNames(out, "", started.stream(), "");
+            out.object("client", nested -> writeRequester(nested, started.client()));
+            out.stringUnlessEmpty("domain", started.domain());
+        } else if (advisory instanceof Advisory.RestoreCompleted completed) {
+            writeAssetNames(out, "", completed.stream(), "");
+            out.time("start", completed.start());
+            out.time("end", completed.end());
+            out.number("bytes", completed.bytes());
             out.object("client", nested -> writeRequester(nested, completed.client()));
             out.stringUnlessEmpty("domain", completed.domain());
         } else {

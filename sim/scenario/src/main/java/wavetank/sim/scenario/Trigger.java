@@ -5,7 +5,7 @@ public sealed interface Trigger {
     /** Immediately after the previous entry. */
     record Next() implements Trigger {}
 
-    /** At a time in µs after t0. */
+    /** At a time in µs after time zero. */
     record At(long micros) implements Trigger {}
 
     /** After a delay in µs from the end of the previous entry. */

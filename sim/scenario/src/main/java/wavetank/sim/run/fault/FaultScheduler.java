@@ -24,7 +24,7 @@ public final class FaultScheduler {
         this.entries = context.scenario().faults();
     }
 
-    /** Schedules the next fault, which in turn schedules its successor. Call once, at t0. */
+    /** Schedules the next fault, which in turn schedules its successor. Call once, at time zero. */
     public void scheduleNext() {
         if (nextIndex < entries.size()) {
             context.scheduleAt(time(entries.get(nextIndex)), () -> {

@@ -52,9 +52,9 @@ final class ConsumerSpecParser {
     private static final Key<Long> UNPROCESSED = Key.optional(
             "unprocessed",
             NodeParsers.longRange(0, Long.MAX_VALUE),
-            "Number of preloaded messages that are still undelivered at t0. Default: all.");
+            "Number of preloaded messages that are still undelivered at time zero. Default: all.");
     private static final Key<String> LEADER = Key.optional(
-            "leader", CommonParsers.nameReference(NameKind.SERVER), "Server that leads the consumer at t0.");
+            "leader", CommonParsers.nameReference(NameKind.SERVER), "Server that leads the consumer at time zero.");
 
     static final NodeParser<ConsumerSpec> CONSUMER = MapParser.of(
                     ConsumerSpecParser::consumer,

@@ -42,7 +42,7 @@ final class OperatorActionParser {
                     "step-down",
                     NodeParsers.of(
                             OperatorActionParser::stepDown, new NodeSchema.Text(List.of(), List.of("ORDERS", "meta"))),
-                    "Asks a group's leader to step down, without waiting."),
+                    "Requests a step-down of a group's leader, without waiting."),
             Key.optional(
                     "run",
                     NodeParsers.map(CommonParsers.COMMAND, Action.Run::new),

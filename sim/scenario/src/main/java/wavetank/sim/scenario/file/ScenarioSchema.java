@@ -71,7 +71,9 @@ final class ScenarioSchema {
     private static final Key<List<Topology.Cluster>> CLUSTERS =
             Key.optional("clusters", TopologyParser.CLUSTERS, "The clusters of a supercluster, instead of 'servers'.");
     private static final Key<String> META_LEADER = Key.optional(
-            "meta leader", CommonParsers.nameReference(NameKind.SERVER), "Server that leads the meta group at t0.");
+            "meta leader",
+            CommonParsers.nameReference(NameKind.SERVER),
+            "Server that leads the meta group at time zero.");
     static final Key<List<AccountSpec>> ACCOUNTS =
             Key.optional("accounts", AccountParser.ACCOUNTS, "Accounts. APP and $SYS always exist.");
     private static final Key<String> USER = Key.optional(
@@ -85,7 +87,7 @@ final class ScenarioSchema {
     private static final Key<DiskSpec> DISK = Key.optional(
             "disk", NodeParsers.lazy(() -> NetworkSpecParser.DISK), "Disk latencies and the limit on disk faults.");
     private static final Key<List<StreamSpec>> STREAMS = Key.optional(
-            "streams", NodeParsers.lazy(() -> StreamSpecParser.STREAMS), "Streams that are created before t0.");
+            "streams", NodeParsers.lazy(() -> StreamSpecParser.STREAMS), "Streams that are created before time zero.");
     private static final Key<List<WorkloadSpec>> WORKLOAD =
             Key.optional("workload", NodeParsers.lazy(() -> WorkloadParser.WORKLOADS), "Client load.");
     static final Key<List<TimelineEntry>> TIMELINE =
@@ -99,7 +101,7 @@ final class ScenarioSchema {
     private static final Key<Long> RUN_FOR = Key.optional(
             "run for",
             CommonParsers.POSITIVE_DURATION,
-            "Length of the run from t0. Default: until 30s after the last timeline entry.");
+            "Length of the run from time zero. Default: until 30s after the last timeline entry.");
     private static final Key<SettleSpec> SETTLE = Key.optional(
             "settle",
             NodeParsers.lazy(() -> VerificationParser.SETTLE),

@@ -230,11 +230,11 @@ final class StreamSpecParser {
             "placed on",
             NodeParsers.list(CommonParsers.nameReference(NameKind.SERVER)),
             "The servers that host the replicas. Default: chosen by the meta leader.");
-    private static final Key<String> LEADER =
-            Key.optional("leader", CommonParsers.nameReference(NameKind.SERVER), "Server that leads the stream at t0.");
+    private static final Key<String> LEADER = Key.optional(
+            "leader", CommonParsers.nameReference(NameKind.SERVER), "Server that leads the stream at time zero.");
 
     private static final Key<List<ConsumerSpec>> CONSUMERS = Key.optional(
-            "consumers", NodeParsers.list(ConsumerSpecParser.CONSUMER), "Consumers that are created before t0.");
+            "consumers", NodeParsers.list(ConsumerSpecParser.CONSUMER), "Consumers that are created before time zero.");
 
     static final NodeParser<List<StreamSpec>> STREAMS =
             NodeParsers.list(MapParser.of(StreamSpecParser::stream, streamKeys())

@@ -31,7 +31,7 @@ import wavetank.sim.scenario.yaml.YamlNode;
  */
 final class TimelineParser {
     private static final Key<Long> AT =
-            Key.optional("at", CommonParsers.DURATION, "Runs the entry at this time after t0.");
+            Key.optional("at", CommonParsers.DURATION, "Runs the entry at this time after time zero.");
     private static final Key<Long> AFTER =
             Key.optional("after", CommonParsers.DURATION, "Runs the entry this long after the previous one ends.");
     private static final Key<Condition> WHEN =

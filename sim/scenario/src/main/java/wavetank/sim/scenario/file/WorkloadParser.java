@@ -44,9 +44,9 @@ final class WorkloadParser {
             CommonParsers.nameReference(NameKind.ACCOUNT),
             "Account of the clients. Default: the first account.");
     private static final Key<Long> FROM =
-            Key.optional("from", CommonParsers.DURATION, "Start time after t0. Default: 0s.");
+            Key.optional("from", CommonParsers.DURATION, "Start time after time zero. Default: 0s.");
     private static final Key<Long> TO_TIME =
-            Key.optional("to time", CommonParsers.DURATION, "End time after t0. Default: the end of the run.");
+            Key.optional("to time", CommonParsers.DURATION, "End time after time zero. Default: the end of the run.");
     private static final List<Key<?>> COMMON = List.of(NAME, ACCOUNT, FROM, TO_TIME);
 
     private static final Key<String> TO = Key.required(
