@@ -13,9 +13,9 @@ import wavetank.core.raft.RaftView;
  * @param preferred the preferred first leader, or {@link RaftView#NO_PEER}
  * @param scaleUp whether new peers must receive state before they may start an election
  * @param leaving former peers that keep their replica until the Raft group has committed their removal; used only
- *     by {@link ReplicaHandoff}
+ *     by {@link ReplicaMigration}
  * @param bootstrapPeer the former sole replica, which bootstraps the group on its own, or {@link RaftView#NO_PEER}
- *     if all peers bootstrap together; used only by {@link ReplicaHandoff}
+ *     if all peers bootstrap together; used only by {@link ReplicaMigration}
  */
 public record GroupAssignment(
         String name,
@@ -98,13 +98,13 @@ public record GroupAssignment(
 
     /**
      * Returns whether the Raft group has yet to commit a membership change that this assignment requires (see
-     * {@link ReplicaHandoff}).
+     * {@link ReplicaMigration}).
      */
-    public boolean isInHandoff() {
+    public boolean isInMigration() {
         return !leaving.isEmpty() || bootstrapPeer != RaftView.NO_PEER;
     }
 
-    GroupAssignment withHandoff(List<Integer> newLeaving, int newBootstrapPeer) {
+    GroupAssignment withMigration(List<Integer> newLeaving, int newBootstrapPeer) {
         return new GroupAssignment(name, peers, storage, cluster, preferred, scaleUp, newLeaving, newBootstrapPeer);
     }
 }

@@ -52,7 +52,7 @@ public final class InflightTracker {
             untrack(consumers, key(entry) + "\n" + op.assignment().name());
         } else if (entry instanceof MetaEntry.RemoveConsumer op) {
             untrack(consumers, key(entry) + "\n" + op.consumer());
-        } else if (!(entry instanceof MetaEntry.CompleteHandoff)) {
+        } else if (!(entry instanceof MetaEntry.AdvanceMigration)) {
             untrack(streams, key(entry));
         }
     }

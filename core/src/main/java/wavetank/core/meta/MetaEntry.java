@@ -100,14 +100,14 @@ public sealed interface MetaEntry extends Operation {
     }
 
     /**
-     * A group leader's request to advance a {@link ReplicaHandoff} to its next step.
+     * A group leader's request to advance a {@link ReplicaMigration} to its next step.
      *
      * @param consumer consumer name, or empty for the stream's own group
      * @param group the assignment that the leader acted on; the entry is ignored if that assignment is outdated
      * @param next equal to {@code group} if the Raft group has committed the removal of the leaving peers, or the
      *     target group if the new peers of a move have caught up
      */
-    record CompleteHandoff(String account, String stream, String consumer, GroupAssignment group, GroupAssignment next)
+    record AdvanceMigration(String account, String stream, String consumer, GroupAssignment group, GroupAssignment next)
             implements MetaEntry {
         @Override
         public int size() {

@@ -12,7 +12,7 @@ import wavetank.core.raft.log.EntryBatch;
  * Changes the servers of a stream or consumer in the {@code textbook} profile (standard Raft). An assignment only
  * states the desired peers. The group's leader adds and removes them one at a time by committing entries in the group's
  * log (Raft dissertation §4.1), and a dropped peer keeps its replica until its removal has committed; see
- * {@link ReplicaHandoff}.
+ * {@link ReplicaMigration}.
  */
 public final class TextbookReassignmentPolicy implements ReassignmentPolicy {
     /**
@@ -71,22 +71,22 @@ public final class TextbookReassignmentPolicy implements ReassignmentPolicy {
     }
 
     /**
-     * Returns true while the meta log has an unapplied {@link MetaEntry.CompleteHandoff}. {@link InflightTracker} does
+     * Returns true while the meta log has an unapplied {@link MetaEntry.AdvanceMigration}. {@link InflightTracker} does
      * not track such entries, so an assignment computed now would not account for it.
      */
     @Override
     public boolean mustDeferPlanning(RaftView metaLeader) {
         for (long index = metaLeader.applied() + 1; index <= metaLeader.lastIndex(); index++) {
-            if (containsHandoff(metaLeader.entriesAt(index))) {
+            if (containsMigration(metaLeader.entriesAt(index))) {
                 return true;
             }
         }
         return false;
     }
 
-    private static boolean containsHandoff(EntryBatch entries) {
+    private static boolean containsMigration(EntryBatch entries) {
         for (int i = 0; i < entries.entryCount(); i++) {
-            if (entries.entry(i) instanceof MetaEntry.CompleteHandoff) {
+            if (entries.entry(i) instanceof MetaEntry.AdvanceMigration) {
                 return true;
             }
         }
@@ -95,7 +95,7 @@ public final class TextbookReassignmentPolicy implements ReassignmentPolicy {
 
     @Override
     public MetaEntry resolve(MetaState state, MetaEntry committed) {
-        return ReplicaHandoff.resolve(state, committed);
+        return ReplicaMigration.resolve(state, committed);
     }
 
     /**
@@ -109,7 +109,7 @@ public final class TextbookReassignmentPolicy implements ReassignmentPolicy {
                 && meta.applied() == meta.lastIndex();
     }
 
-    /** Sets the desired peers, which differ from the bootstrap peers during a handoff. */
+    /** Sets the desired peers, which differ from the bootstrap peers during a migration. */
     @Override
     public void onNodeStarted(RaftMember member, GroupAssignment group) {
         member.updateKnownPeers(group.peerSet());
@@ -122,12 +122,12 @@ public final class TextbookReassignmentPolicy implements ReassignmentPolicy {
 
     @Override
     public MetaEntry finishMove(RaftMember leader, StreamAssignment stream, GroupAssignment target) {
-        return new MetaEntry.CompleteHandoff(stream.account(), stream.name(), "", stream.group(), target);
+        return new MetaEntry.AdvanceMigration(stream.account(), stream.name(), "", stream.group(), target);
     }
 
     @Override
     public MetaEntry finishMove(RaftMember leader, ConsumerAssignment consumer, GroupAssignment target) {
-        return new MetaEntry.CompleteHandoff(
+        return new MetaEntry.AdvanceMigration(
                 consumer.account(), consumer.stream(), consumer.name(), consumer.group(), target);
     }
 }

@@ -50,7 +50,7 @@ public interface RaftView {
     int votedFor();
 
     /** Returns the peers that voted for this node in its last campaign, including itself and voters with empty logs. */
-    long voters();
+    long votesGranted();
 
     long commit();
 
@@ -131,8 +131,8 @@ public interface RaftView {
     }
 
     /**
-     * Returns whether this node is the leader, or is an up-to-date follower that has applied all commits (NATS
-     * {@code Current()}).
+     * Returns whether this node has committed an entry and is either the leader or an up-to-date follower that has
+     * applied all commits (NATS {@code Current()}).
      */
     default boolean isCurrent(long now) {
         return RaftHealth.isCurrent(this, now);

@@ -133,8 +133,8 @@ public abstract class HostedNode implements RaftView, SkippedHeartbeats {
     }
 
     @Override
-    public final long voters() {
-        return node != null ? node.voters() : quiescedNode().voters();
+    public final long votesGranted() {
+        return node != null ? node.votesGranted() : quiescedNode().votesGranted();
     }
 
     @Override

@@ -52,7 +52,7 @@ public final class QuiescedGroup {
         this.clusterSize = (short) leader.clusterSize();
         this.log = leader.log;
         this.syncInterval = leader.storage.syncTimer().interval();
-        this.voters = leader.voters();
+        this.voters = leader.votesGranted();
         this.campaignedAt = leader.members.lastContact(leader.self());
         this.leaderSince = leader.leaderSince();
         this.quorumCheckAt = leader.leaderState.nextQuorumCheckAt();

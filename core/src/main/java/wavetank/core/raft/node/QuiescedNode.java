@@ -56,7 +56,7 @@ final class QuiescedNode {
             ExtraState extra = new ExtraState(
                     node.isObserver(),
                     node.isScalingUp(),
-                    isLeader ? 0 : node.voters(),
+                    isLeader ? 0 : node.votesGranted(),
                     node.onlinePeers(),
                     node.members.lastGrowthTime(),
                     node.lostQuorumSignalledAt(),
@@ -152,7 +152,7 @@ final class QuiescedNode {
         return extra.observer;
     }
 
-    long voters() {
+    long votesGranted() {
         return isLeader() ? group.voters : extra.voters;
     }
 
@@ -208,7 +208,7 @@ final class QuiescedNode {
         node.setLastEntry(group.term, group.lastIndex);
         node.progress.skipTo(group.lastIndex, appliedAt);
         node.progress.setSnapshotIndex(snapshotIndex());
-        node.tally.restore(voters());
+        node.tally.restore(votesGranted());
         restoreMembers(node.members, heartbeats);
         extra.restore(node);
         if (isLeader()) {

@@ -518,8 +518,8 @@ public abstract class RaftState implements RaftView {
     }
 
     @Override
-    public long voters() {
-        return tally.voters();
+    public long votesGranted() {
+        return tally.votesGranted();
     }
 
     @Override

@@ -43,7 +43,7 @@ public final class VoteTally {
     }
 
     /** Returns the set of all peers whose votes were counted. */
-    public long voters() {
+    public long votesGranted() {
         return votes | emptyLogVotes;
     }
 
@@ -52,7 +52,7 @@ public final class VoteTally {
      * active again.
      */
     public void restore(long voters) {
-        assert voters() == 0 : "tally is in use";
+        assert votesGranted() == 0 : "tally is in use";
         votes = voters;
     }
 }

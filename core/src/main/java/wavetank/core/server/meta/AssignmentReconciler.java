@@ -41,7 +41,7 @@ final class AssignmentReconciler {
             if (assignment == null || assignment.identity().isDifferentAsset(hostedAssignment.identity())) {
                 streamManager.delete(hostedAssignment.account(), hostedAssignment.name());
             } else if (!assignment.group().hasReplicaOn(self)) {
-                streamManager.release(hostedAssignment.account(), hostedAssignment.name(), RaftView.NO_PEER);
+                streamManager.removeLocalReplica(hostedAssignment.account(), hostedAssignment.name(), RaftView.NO_PEER);
             }
         }
         for (StreamAssignment stream : state.streams()) {
@@ -64,7 +64,7 @@ final class AssignmentReconciler {
             } else if (!assignment.group().hasReplicaOn(self)) {
                 streamManager
                         .consumers()
-                        .release(stream.account(), stream.name(), hostedAssignment.name(), RaftView.NO_PEER);
+                        .removeLocalReplica(stream.account(), stream.name(), hostedAssignment.name(), RaftView.NO_PEER);
             }
         }
         for (ConsumerAssignment consumer : state.consumers(stream.account(), stream.name())) {

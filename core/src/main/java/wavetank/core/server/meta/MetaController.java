@@ -154,7 +154,7 @@ public final class MetaController implements StateMachine {
             assignConsumer(op.assignment());
         } else if (entry instanceof MetaEntry.RemoveConsumer op) {
             removeConsumer(op);
-        } else if (!(entry instanceof MetaEntry.CompleteHandoff)) {
+        } else if (!(entry instanceof MetaEntry.AdvanceMigration)) {
             throw new AssertionError(entry);
         }
     }
@@ -166,7 +166,7 @@ public final class MetaController implements StateMachine {
         if (assignment.group().hasReplicaOn(server.self())) {
             streamManager.assign(assignment, update, false);
         } else {
-            streamManager.release(
+            streamManager.removeLocalReplica(
                     assignment.account(), assignment.name(), assignment.group().preferred());
         }
     }
@@ -198,7 +198,7 @@ public final class MetaController implements StateMachine {
         } else {
             streamManager
                     .consumers()
-                    .release(
+                    .removeLocalReplica(
                             assignment.account(),
                             assignment.stream(),
                             assignment.name(),

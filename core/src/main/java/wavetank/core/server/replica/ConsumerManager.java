@@ -227,7 +227,7 @@ public final class ConsumerManager implements ConsumerListener {
      *
      * @param preferred peer to transfer leadership to
      */
-    public void release(String account, String stream, String consumer, int preferred) {
+    public void removeLocalReplica(String account, String stream, String consumer, int preferred) {
         HostedStream hostedStream = replicas.stream(account, stream);
         HostedConsumer hostedConsumer = hostedStream == null ? null : hostedStream.consumers.get(consumer);
         if (hostedStream != null && hostedConsumer != null) {

@@ -50,12 +50,12 @@ final class MigrationDriver {
     }
 
     private static boolean isMigrating(StreamAssignment assignment) {
-        return assignment.group().isInHandoff()
+        return assignment.group().isInMigration()
                 || assignment.group().peers().size() > assignment.config().numReplicas();
     }
 
     private boolean isMigrating(HostedConsumer consumer) {
-        return consumer.assignment.group().isInHandoff()
+        return consumer.assignment.group().isInMigration()
                 || consumer.assignment.group().peers().size() > replicaCount(consumer.assignment);
     }
 
@@ -74,10 +74,10 @@ final class MigrationDriver {
         if (!isHosted || member == null || !stream.node.isLeader() || !isMigrating(assignment)) {
             return;
         }
-        if (!assignment.group().isInHandoff()) {
+        if (!assignment.group().isInMigration()) {
             move(stream, member);
         } else if (!hasConsumerOutside(assignment, assignment.group().peers())) {
-            completeHandoff(assignment.account(), assignment.name(), "", assignment.group(), member.view());
+            advanceMigration(assignment.account(), assignment.name(), "", assignment.group(), member.view());
         }
         schedule(stream);
     }
@@ -120,14 +120,15 @@ final class MigrationDriver {
     }
 
     /**
-     * Proposes the end of a handoff (the phase in which departing peers keep running until Raft has removed them) once
+     * Proposes the end of a migration (the phase in which departing peers keep running until Raft has removed them) once
      * the group's committed Raft membership equals the assigned peers.
      */
-    private void completeHandoff(String account, String stream, String consumer, GroupAssignment group, RaftView view) {
+    private void advanceMigration(
+            String account, String stream, String consumer, GroupAssignment group, RaftView view) {
         if (view.peers() != group.peerSet() || view.hasPendingChange()) {
             return;
         }
-        meta.forward(new MetaEntry.CompleteHandoff(account, stream, consumer, group, group));
+        meta.forward(new MetaEntry.AdvanceMigration(account, stream, consumer, group, group));
     }
 
     private void onTick(HostedConsumer consumer) {
@@ -138,10 +139,10 @@ final class MigrationDriver {
         if (!isHosted || member == null || !consumer.node.isLeader() || !isMigrating(consumer)) {
             return;
         }
-        if (!assignment.group().isInHandoff()) {
+        if (!assignment.group().isInMigration()) {
             move(assignment, member);
         } else {
-            completeHandoff(
+            advanceMigration(
                     assignment.account(), assignment.stream(), assignment.name(), assignment.group(), member.view());
         }
         schedule(consumer);

@@ -300,7 +300,7 @@ public final class StreamManager {
      *
      * @param preferred peer to transfer leadership to
      */
-    public void release(String account, String stream, int preferred) {
+    public void removeLocalReplica(String account, String stream, int preferred) {
         remove(account, stream, preferred, false, consumer -> !survivesElsewhere(consumer));
     }
 

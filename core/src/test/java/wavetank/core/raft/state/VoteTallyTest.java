@@ -27,7 +27,7 @@ class VoteTallyTest {
         tally.record(1, 2, true);
         assertThat(tally.hasQuorum(3)).isFalse();
         assertThat(tally.isUnanimous(3)).isTrue();
-        assertThat(tally.voters()).isEqualTo(0b111);
+        assertThat(tally.votesGranted()).isEqualTo(0b111);
     }
 
     @Test
@@ -35,7 +35,7 @@ class VoteTallyTest {
         tally.start(1);
         tally.record(1, 0, false);
         tally.start(2);
-        assertThat(tally.voters()).isZero();
+        assertThat(tally.votesGranted()).isZero();
         assertThatThrownBy(() -> tally.record(1, 1, false)).isInstanceOf(AssertionError.class);
     }
 }

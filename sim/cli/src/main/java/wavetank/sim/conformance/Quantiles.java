@@ -3,7 +3,7 @@ package wavetank.sim.conformance;
 import java.util.Arrays;
 
 /**
- * Sorted timing samples in ms. Quantiles are not interpolated, to match the statistics recorded for the real samples.
+ * Sorted timing samples in ms. Except for the median, quantiles are not interpolated, as for the real samples.
  */
 public final class Quantiles {
     private final double[] sorted;
@@ -39,7 +39,7 @@ public final class Quantiles {
         return sorted.length % 2 == 1 ? sorted[half] : (sorted[half - 1] + sorted[half]) / 2;
     }
 
-    /** Returns the smallest sample that has the given fraction (0 to 1) of all samples below it. */
+    /** Returns the sample at index floor(fraction × n), or the last sample if that index is out of range. */
     public double quantile(double fraction) {
         return sorted[Math.min(sorted.length - 1, (int) (fraction * sorted.length))];
     }

@@ -53,91 +53,103 @@ public record TimingMeasurement(
     private static final Map<String, String> NOTES = Map.ofEntries(
             Map.entry(
                     "f-0",
-                    "bimodal (1-1.5 s and 2-2.5 s); share in the later mode: real 15/30, other series"
-                            + " 8/16 when idle and 31/180 at load 2-11, simulated 2/5"),
+                    "two peaks (1-1.5 s and 2-2.5 s); the slower peak holds 50% of the real samples and 40% of the"
+                            + " simulated ones; in other real runs, 50% when idle and 17% at load average 2-11"),
             Map.entry(
                     "f-100k",
                     "only 10 real samples; the leader's log is sized to match their four catch-up rounds;"
                             + " six more samples with a shorter log took 8.1-9.5 s"),
-            Map.entry("g", "real: 30 samples, plus 60 at load 4-11"),
+            Map.entry("g", "real: 30 samples, plus 60 at load average 4-11"),
             Map.entry(
                     "g2",
-                    "real: 25 samples, plus 60 at load 2-7; the 30 samples of one cluster are correlated,"
+                    "real: 25 samples, plus 60 at load average 2-7; the 30 samples of one cluster are correlated,"
                             + " so the median needs at least 500 seeds"),
             Map.entry("f-0any", "real: a separate series of 60 samples on an idle machine, 27 of them above 2 s"),
             Map.entry("d-T3q", "real: a separate series of 120 samples"),
             Map.entry("e-T3q", "real: a separate series of 120 samples"),
             Map.entry("e-T5q", "real: a separate series of 120 samples"));
 
-    /** All measurements, in the order in which the real samples were recorded. */
+    /**
+     * All measurements, ordered by name. A name starts with the letter of its experiment, which also prefixes the
+     * experiment's sample files. {@code T3} and {@code T5} give the number of servers, and {@code q} marks samples from
+     * an idle (quiet) machine.
+     */
     public static final List<TimingMeasurement> ALL = List.of(
             timeToLeaderAdvisory(
                     "a-T3",
-                    "stream leader killed, new leader",
+                    "stream leader killed → new leader",
                     3,
                     "a-kill-stream-leader-T3",
                     TimingTrials::killStreamLeader),
             timeToLeaderAdvisory(
                     "a-T5",
-                    "stream leader killed, new leader",
+                    "stream leader killed → new leader",
                     5,
                     "a-kill-stream-leader-T5",
                     TimingTrials::killStreamLeader),
             timeToLeaderAdvisory(
-                    "b-T3", "meta leader killed, new leader", 3, "b-kill-meta-leader-T3", TimingTrials::killMetaLeader),
+                    "b-T3",
+                    "meta leader killed → new leader",
+                    3,
+                    "b-kill-meta-leader-T3",
+                    TimingTrials::killMetaLeader),
             timeToLeaderAdvisory(
-                    "b-T5", "meta leader killed, new leader", 5, "b-kill-meta-leader-T5", TimingTrials::killMetaLeader),
+                    "b-T5",
+                    "meta leader killed → new leader",
+                    5,
+                    "b-kill-meta-leader-T5",
+                    TimingTrials::killMetaLeader),
             timeToLeaderAdvisory(
                             "c-T3",
-                            "stream step-down, new leader",
+                            "stream step-down → new leader",
                             3,
                             "c-stream-step-down-T3",
                             TimingTrials::stepDownStream)
                     .withLoad(MachineLoad.BUSY),
             timeToLeaderAdvisory(
                             "c-T5",
-                            "stream step-down, new leader",
+                            "stream step-down → new leader",
                             5,
                             "c-stream-step-down-T5",
                             TimingTrials::stepDownStream)
                     .withLoad(MachineLoad.BUSY),
             timeToLeaderAdvisory(
-                            "d-T3", "meta step-down, new leader", 3, "d-meta-step-down-T3", TimingTrials::stepDownMeta)
+                            "d-T3", "meta step-down → new leader", 3, "d-meta-step-down-T3", TimingTrials::stepDownMeta)
                     .withLoad(MachineLoad.BUSY),
             timeToLeaderAdvisory(
                             "d-T3q",
-                            "meta step-down, new leader",
+                            "meta step-down → new leader",
                             3,
                             "d-meta-step-down-quiet-T3",
                             TimingTrials::stepDownMeta)
                     .withLoad(MachineLoad.QUIET),
             timeToLeaderAdvisory(
-                            "d-T5", "meta step-down, new leader", 5, "d-meta-step-down-T5", TimingTrials::stepDownMeta)
+                            "d-T5", "meta step-down → new leader", 5, "d-meta-step-down-T5", TimingTrials::stepDownMeta)
                     .withLoad(MachineLoad.BUSY),
             timeToLeaderAdvisory(
                             "e-T3",
-                            "consumer step-down, new leader",
+                            "consumer step-down → new leader",
                             3,
                             "e-consumer-step-down-T3",
                             TimingTrials::stepDownConsumer)
                     .withLoad(MachineLoad.BUSIEST),
             timeToLeaderAdvisory(
                             "e-T3q",
-                            "consumer step-down, new leader",
+                            "consumer step-down → new leader",
                             3,
                             "e-consumer-step-down-quiet-T3",
                             TimingTrials::stepDownConsumer)
                     .withLoad(MachineLoad.QUIET),
             timeToLeaderAdvisory(
                             "e-T5",
-                            "consumer step-down, new leader",
+                            "consumer step-down → new leader",
                             5,
                             "e-consumer-step-down-T5",
                             TimingTrials::stepDownConsumer)
                     .withLoad(MachineLoad.BUSY),
             timeToLeaderAdvisory(
                             "e-T5q",
-                            "consumer step-down, new leader",
+                            "consumer step-down → new leader",
                             5,
                             "e-consumer-step-down-quiet-T5",
                             TimingTrials::stepDownConsumer)
@@ -151,7 +163,7 @@ public record TimingMeasurement(
                     "f-stream-peer-remove-quiet-moments-T5"),
             new TimingMeasurement(
                     "f-0any",
-                    "peer-remove at a random time, current",
+                    "peer-remove at a random time → caught up",
                     5,
                     MachineLoad.ANY,
                     1,
@@ -168,19 +180,19 @@ public record TimingMeasurement(
                     "g2-follower-restart-while-publishing-other-T3"),
             quorumMeasurement(
                     "k",
-                    "both followers killed, quorum lost",
+                    "both followers killed → quorum lost",
                     "k-leader-loses-quorum-T3",
                     "quorum_lost_advisory_ms",
                     TimingTrials::loseQuorum),
             quorumMeasurement(
                     "l",
-                    "both followers back, stream leader",
+                    "followers restart → stream leader",
                     "l-quorum-returns-T3",
                     "both_followers_started_to_stream_leader_ms",
                     TimingTrials::regainQuorum),
             quorumMeasurement(
                     "l-meta",
-                    "both followers back, meta leader",
+                    "followers restart → meta leader",
                     "l-quorum-returns-T3",
                     "to_meta_leader_ms",
                     TimingTrials::regainMetaQuorum));
@@ -203,7 +215,7 @@ public record TimingMeasurement(
     private static TimingMeasurement peerRemove(String name, int messages, int seedDivisor, String... files) {
         return new TimingMeasurement(
                 name,
-                "peer-remove, " + messages + " messages, current",
+                "peer-remove, " + messages + " msgs → caught up",
                 5,
                 MachineLoad.ANY,
                 seedDivisor,
@@ -215,7 +227,7 @@ public record TimingMeasurement(
     private static TimingMeasurement followerRestart(String name, int perSecond, String... files) {
         return new TimingMeasurement(
                 name,
-                "restart, 10000 missed" + (perSecond > 0 ? ", " + perSecond + "/s" : "") + ", current",
+                "restart 10000 behind" + (perSecond > 0 ? " at " + perSecond + "/s" : "") + " → caught up",
                 3,
                 MachineLoad.ANY,
                 50,

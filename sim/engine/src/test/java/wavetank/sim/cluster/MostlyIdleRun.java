@@ -420,7 +420,7 @@ final class MostlyIdleRun {
         text.append(node.isCurrent(now) ? " current" : "").append(node.isHealthy(now) ? " healthy" : "");
         text.append(node.hasQuorum(now) ? " quorum" : "").append(node.isCatchingUp() ? " catching up" : "");
         text.append(List.of(
-                node.startedAt(), node.appliedAt(), node.voters(), node.highestKnownCommit(), node.processed()));
+                node.startedAt(), node.appliedAt(), node.votesGranted(), node.highestKnownCommit(), node.processed()));
         text.append(List.of(node.firstIndex(), node.logBytes(), node.termAt(node.firstIndex()), node.desiredPeers()));
         text.append(List.of(node.hadLeader(), node.isObserver(), node.isPaused(), node.hasPendingChange()));
         text.append(node.isLeader() ? node.leaderSince() : -1);

@@ -168,7 +168,7 @@ public final class ElectionRecorder implements ClusterObserver {
             state.steps.add(new ElectionStep(
                     now,
                     view.self(),
-                    "has " + Long.bitCount(view.voters() | 1L << view.self()) + " of " + view.clusterSize()
+                    "has " + Long.bitCount(view.votesGranted() | 1L << view.self()) + " of " + view.clusterSize()
                             + " votes and wins term " + view.term() + "; appends entry " + view.term() + ":"
                             + view.lastIndex()));
         }

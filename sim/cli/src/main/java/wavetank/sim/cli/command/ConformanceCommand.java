@@ -29,7 +29,7 @@ import wavetank.sim.scenario.text.SpellingSuggester;
                     + " its median is within 10%% and its 95th percentile within 25%% of the reference. The exit"
                     + " status is 1 if any measurement fails.",
             "",
-            "The first column of the output lists the names. In a-T3, 'a' identifies the experiment and T3 a cluster of"
+            "The output lists each name with its description. For example, a-T3 is experiment 'a' (killing a stream leader) on"
                     + " three servers.",
             "",
             "The load column shows how busy the reference machine was during a disk-bound measurement. The simulation"

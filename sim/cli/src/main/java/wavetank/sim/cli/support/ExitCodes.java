@@ -19,7 +19,7 @@ public final class ExitCodes {
             Exit status of wavetank:
               0  success: no invariant was violated and all expectations were met
               1  failure: a violation, an unmet expectation or a failed nats command
-              2  inconclusive: too few publishes succeeded to judge, or an internal error
+              2  inconclusive: too few acknowledged messages to check, or an internal error
               3  bad input: an invalid scenario or command line, or a failed build
             With several seeds or files, the exit status is the highest of all runs.
             """;

@@ -61,9 +61,9 @@ final class AssetViolationReporter {
 
     /** Reports that the leader of the given term returned stale data, which violates stream linearizability (H1). */
     void reportStaleRead(String group, long term, int server, String expected, String actual) {
-        raft.setReportingLeaderRead(group, term, true);
+        raft.setStaleLeaderReadWaiver(group, term, true);
         report(Invariant.H1, group, List.of(), server, expected, actual);
-        raft.setReportingLeaderRead(group, term, false);
+        raft.setStaleLeaderReadWaiver(group, term, false);
     }
 
     /** Records that the waiver applies to the group; see {@link RaftChecker#grantWaiver}. */

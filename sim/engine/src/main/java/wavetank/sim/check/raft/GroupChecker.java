@@ -114,8 +114,8 @@ final class GroupChecker {
         waivers.grant(waiver);
     }
 
-    void setReportingLeaderRead(long term, boolean isRead) {
-        waivers.setStaleLeaderRead(isRead && highestLeaderTerm > term);
+    void setStaleLeaderReadWaiver(long term, boolean enabled) {
+        waivers.setStaleLeaderRead(enabled && highestLeaderTerm > term);
     }
 
     Severity severity(Invariant invariant) {
@@ -177,7 +177,7 @@ final class GroupChecker {
             return false;
         }
         for (int server = 0; server < observations.length; server++) {
-            boolean voted = (view.voters() >>> server & 1) != 0;
+            boolean voted = (view.votesGranted() >>> server & 1) != 0;
             if (voted && !isNewMember(server, view.term())) {
                 return false;
             }
@@ -287,7 +287,7 @@ final class GroupChecker {
      * a member that it does not know yet (NATS {@code shouldCountVoteFromPeer}).
      */
     private void checkVoters(RaftView view, int server, long term) {
-        long nonMembers = view.voters() & ~view.peers();
+        long nonMembers = view.votesGranted() & ~view.peers();
         if (nonMembers != 0 && Long.bitCount(view.peers()) >= view.clusterSize()) {
             reporter.report(
                     Invariant.S10,

@@ -44,8 +44,8 @@ public final class RaftChecker implements ClusterObserver {
     }
 
     /**
-     * Returns true if logs are compared only at every Nth event, because skipping heartbeats would then change which
-     * events are selected. If every event is checked, heartbeats can safely be skipped.
+     * Returns whether the simulator must not skip heartbeats. When only every Nth event is checked, skipping them would
+     * change which events are sampled.
      */
     @Override
     public boolean observesHeartbeats() {
@@ -80,20 +80,14 @@ public final class RaftChecker implements ClusterObserver {
         checkerFor(group).onDataLoss(server, loss);
     }
 
-    /**
-     * Records that the waiver, a condition that makes certain violations known NATS anomalies, applies to the group for
-     * the rest of the run.
-     */
+    /** For the rest of the run, reports the group's violations that this waiver covers as known NATS anomalies. */
     public void grantWaiver(String group, Waiver waiver) {
         checkerFor(group).grantWaiver(waiver);
     }
 
-    /**
-     * Sets whether the violation being reported concerns a read served by the leader of the given term, which may have
-     * been replaced.
-     */
-    public void setReportingLeaderRead(String group, long term, boolean isRead) {
-        checkerFor(group).setReportingLeaderRead(term, isRead);
+    /** Enables or disables the waiver for a stale read that was served by the leader of the given term. */
+    public void setStaleLeaderReadWaiver(String group, long term, boolean enabled) {
+        checkerFor(group).setStaleLeaderReadWaiver(term, enabled);
     }
 
     /** Returns the severity that a violation of the invariant currently has in the group. */

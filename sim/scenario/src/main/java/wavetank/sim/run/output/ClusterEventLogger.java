@@ -196,7 +196,7 @@ public final class ClusterEventLogger implements ClusterObserver {
         }
         RaftView view = view(server, group);
         if (view != null) {
-            details.add(Long.bitCount(view.voters()) + " of " + view.clusterSize() + " votes");
+            details.add(Long.bitCount(view.votesGranted()) + " of " + view.clusterSize() + " votes");
         }
         String suffix = details.isEmpty() ? "" : " (" + String.join(", ", details) + ")";
         log(group.text() + ": " + name + " elected leader, term " + term + suffix);

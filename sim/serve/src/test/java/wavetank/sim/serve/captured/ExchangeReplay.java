@@ -47,9 +47,8 @@ import wavetank.sim.serve.ServedRun;
  */
 final class ExchangeReplay {
     /**
-     * Default age in µs of the simulated cluster at the first request. The captured clusters were about 2 s old. The
-     * simulated cluster is about 2 s past one of its periodic checks for whether to write a snapshot, so the next check
-     * occurs at the same time as in the capture. The earlier check has no effect on an empty cluster.
+     * Default age in µs of the simulated cluster at the first request: one snapshot-check interval (60 s) plus the age
+     * of the captured clusters (about 2 s). This keeps the snapshot timer in phase with the capture.
      */
     private static final long AGE_AT_START = 62_300 * MILLISECOND;
 
@@ -432,7 +431,7 @@ final class ExchangeReplay {
      *   <li>{@code kill, start, stop, pause, resume, wipe, restart, lame-duck} followed by servers
      *   <li>{@code place servers leader|-}, {@code place none}: set or clear the placement and leader override
      *   <li>{@code lead group server}: make the server the leader of the group
-     *   <li>{@code publish server subject count size}: publish and wait for PubAcks; {@code publish-async} does not
+     *   <li>{@code publish server subject count size}: publish and wait for PubAcks; {@code publish-no-ack} does not
      *       wait
      *   <li>{@code pull server stream consumer count mode}: fetch messages, and acknowledge them if mode is
      *       {@code ack}
@@ -456,7 +455,7 @@ final class ExchangeReplay {
             case "place" -> overridePlacement(words);
             case "lead" -> forceLeader(words[0], words[1]);
             case "publish" -> publish(words[0], words[1], Long.parseLong(words[2]), Integer.parseInt(words[3]));
-            case "publish-async" ->
+            case "publish-no-ack" ->
                 publishWithoutAck(words[0], words[1], Integer.parseInt(words[2]), Integer.parseInt(words[3]));
             case "pull" -> pull(words[0], words[1], words[2], Integer.parseInt(words[3]), words[4].equals("ack"));
             case "request" -> sendUncapturedRequest(arguments.split(" ", 4));

@@ -15,7 +15,7 @@ import wavetank.core.api.stream.StreamConfigBuilder;
  * Tests that in the {@code textbook} profile (standard Raft), a peer keeps its replica until the Raft group has
  * committed the peer's removal.
  */
-class ReplicaHandoffTest {
+class ReplicaMigrationTest {
     private static final ClientInfo CLIENT = new ClientInfo("APP", "app", "C1", List.of());
 
     private final MetaState state = new MetaState();
@@ -35,7 +35,7 @@ class ReplicaHandoffTest {
     }
 
     private GroupAssignment apply(MetaEntry entry) {
-        if (ReplicaHandoff.resolve(state, entry) instanceof MetaEntry.UpdateStream update) {
+        if (ReplicaMigration.resolve(state, entry) instanceof MetaEntry.UpdateStream update) {
             state.put(update.assignment());
         }
         StreamAssignment current = state.stream("APP", "ORDERS");
@@ -43,19 +43,19 @@ class ReplicaHandoffTest {
         return current.group();
     }
 
-    private static MetaEntry completeHandoff(GroupAssignment assigned) {
-        return new MetaEntry.CompleteHandoff("APP", "ORDERS", "", assigned, assigned);
+    private static MetaEntry advanceMigration(GroupAssignment assigned) {
+        return new MetaEntry.AdvanceMigration("APP", "ORDERS", "", assigned, assigned);
     }
 
     @Test
-    void removedPeerKeepsReplicaUntilHandoffCompletes() {
+    void removedPeerKeepsReplicaUntilMigrationCompletes() {
         assertThat(assign(group("S", 0, 1, 2)).leaving()).isEmpty();
         GroupAssignment next = assign(group("S", 0, 3, 4));
         assertThat(next.peers()).containsExactly(0, 3, 4);
         assertThat(next.leaving()).containsExactly(1, 2);
         assertThat(next.hasReplicaOn(1)).isTrue();
         assertThat(next.bootstrapPeers()).as("initial membership of a new peer").isEqualTo(0b11111);
-        assertThat(apply(completeHandoff(next)).hasReplicaOn(1)).isFalse();
+        assertThat(apply(advanceMigration(next)).hasReplicaOn(1)).isFalse();
     }
 
     @Test
@@ -66,20 +66,20 @@ class ReplicaHandoffTest {
     }
 
     @Test
-    void staleHandoffCompletionIsIgnored() {
+    void staleMigrationCompletionIsIgnored() {
         assign(group("S", 0, 1, 2, 3, 4));
         GroupAssignment assigned = assign(group("S", 0, 1, 2));
         assign(group("S", 0, 1, 3));
-        assertThat(apply(completeHandoff(assigned)).leaving()).containsExactly(2, 4);
+        assertThat(apply(advanceMigration(assigned)).leaving()).containsExactly(2, 4);
     }
 
     @Test
-    void groupScaledToOnePeerStaysReplicatedUntilHandoffCompletes() {
+    void groupScaledToOnePeerStaysReplicatedUntilMigrationCompletes() {
         assign(group("S-R3F-a", 0, 1, 2));
         GroupAssignment finalGroup = assign(group("S-R1F-b", 0));
         assertThat(finalGroup.name()).isEqualTo("S-R3F-a");
         assertThat(finalGroup.isReplicated()).isTrue();
-        assertThat(apply(completeHandoff(finalGroup)).isReplicated()).isFalse();
+        assertThat(apply(advanceMigration(finalGroup)).isReplicated()).isFalse();
     }
 
     /** If all three peers bootstrapped together, the two empty new peers could elect a leader without the data. */
@@ -90,7 +90,7 @@ class ReplicaHandoffTest {
         assertThat(grown.bootstrapPeers()).isEqualTo(0b100);
         assertThat(assign(group("S-R3F-b", 2, 0, 3)).bootstrapPeers()).isEqualTo(0b100);
         GroupAssignment finalGroup = assign(group("S-R3F-b", 2, 0, 1));
-        assertThat(apply(completeHandoff(finalGroup)).bootstrapPeers()).isEqualTo(0b111);
+        assertThat(apply(advanceMigration(finalGroup)).bootstrapPeers()).isEqualTo(0b111);
     }
 
     @Test
@@ -101,7 +101,7 @@ class ReplicaHandoffTest {
         assertThat(next.leaving()).containsExactly(2);
         assertThat(next.name()).as("a group name without an old log").isEqualTo("S-R1F-a.2");
         assertThat(assign(next.withPeers(List.of(0))).name()).isEqualTo("S-R1F-a.2");
-        assertThat(apply(completeHandoff(next)).isReplicated()).isFalse();
+        assertThat(apply(advanceMigration(next)).isReplicated()).isFalse();
         assertThat(assign(group("S-R1F-a.2", 1)).name()).isEqualTo("S-R1F-a.3");
     }
 
@@ -110,7 +110,7 @@ class ReplicaHandoffTest {
         assign(group("S", 0, 1, 2));
         GroupAssignment moving = assign(group("S", 0, 1, 2, 3, 4));
         MetaEntry moveCompleted =
-                new MetaEntry.CompleteHandoff("APP", "ORDERS", "", moving, moving.withPeers(List.of(2, 3, 4)));
+                new MetaEntry.AdvanceMigration("APP", "ORDERS", "", moving, moving.withPeers(List.of(2, 3, 4)));
         GroupAssignment moved = apply(moveCompleted);
         assertThat(moved.peers()).containsExactly(2, 3, 4);
         assertThat(moved.leaving()).containsExactly(0, 1);

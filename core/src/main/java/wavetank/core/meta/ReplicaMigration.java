@@ -10,21 +10,21 @@ import wavetank.core.raft.RaftView;
  * behavior). A Raft group changes its membership only by committing entries in its own log.
  *
  * <p>A peer that is dropped from an assignment keeps its replica until the group leader reports, with
- * {@link MetaEntry.CompleteHandoff}, that the group has committed the peer's removal. A new peer always joins an
+ * {@link MetaEntry.AdvanceMigration}, that the group has committed the peer's removal. A new peer always joins an
  * existing group.
  */
-final class ReplicaHandoff {
-    private ReplicaHandoff() {}
+final class ReplicaMigration {
+    private ReplicaMigration() {}
 
     /**
-     * Converts a committed entry into the entry that is actually applied, by adding the handoff state (leaving peers
+     * Converts a committed entry into the entry that is actually applied, by adding the migration state (leaving peers
      * and bootstrap peer) that follows from the current assignment.
      */
     static MetaEntry resolve(MetaState state, MetaEntry entry) {
         if (entry instanceof MetaEntry.AssignStream op) {
-            return new MetaEntry.AssignStream(withHandoff(state, op.assignment()));
+            return new MetaEntry.AssignStream(withMigration(state, op.assignment()));
         } else if (entry instanceof MetaEntry.UpdateStream op) {
-            return new MetaEntry.UpdateStream(withHandoff(state, op.assignment()));
+            return new MetaEntry.UpdateStream(withMigration(state, op.assignment()));
         } else if (entry instanceof MetaEntry.AssignConsumer op) {
             ConsumerAssignment next = op.assignment();
             ConsumerAssignment before = state.consumer(next.account(), next.stream(), next.name());
@@ -32,10 +32,10 @@ final class ReplicaHandoff {
                     ? entry
                     : new MetaEntry.AssignConsumer(next.withGroup(transition(before.group(), next.group())));
         }
-        return entry instanceof MetaEntry.CompleteHandoff op ? complete(state, op) : entry;
+        return entry instanceof MetaEntry.AdvanceMigration op ? complete(state, op) : entry;
     }
 
-    private static StreamAssignment withHandoff(MetaState state, StreamAssignment next) {
+    private static StreamAssignment withMigration(MetaState state, StreamAssignment next) {
         StreamAssignment before = state.stream(next.account(), next.name());
         return before == null ? next : next.withGroup(transition(before.group(), next.group()));
     }
@@ -48,16 +48,16 @@ final class ReplicaHandoff {
         if (!before.isReplicated()) {
             int soleReplica = before.peers().get(0);
             if (next.peers().equals(before.peers())) {
-                return next.withHandoff(List.of(), RaftView.NO_PEER);
+                return next.withMigration(List.of(), RaftView.NO_PEER);
             }
             String name = next.name().equals(before.name()) ? nextGroupName(before.name()) : next.name();
             List<Integer> leaving = next.isMember(soleReplica) ? List.of() : List.of(soleReplica);
-            return next.withName(name).withScaleUp(true).withHandoff(leaving, soleReplica);
+            return next.withName(name).withScaleUp(true).withMigration(leaving, soleReplica);
         }
         List<Integer> leaving = new ArrayList<>(before.peers());
         leaving.addAll(before.leaving());
         leaving.removeAll(next.peers());
-        return next.withName(before.name()).withScaleUp(true).withHandoff(leaving, before.bootstrapPeer());
+        return next.withName(before.name()).withScaleUp(true).withMigration(leaving, before.bootstrapPeer());
     }
 
     /**
@@ -70,10 +70,10 @@ final class ReplicaHandoff {
     }
 
     /**
-     * Converts a {@code CompleteHandoff} entry into an assignment update. An outdated entry is returned unchanged and
+     * Converts a {@code AdvanceMigration} entry into an assignment update. An outdated entry is returned unchanged and
      * has no effect.
      */
-    private static MetaEntry complete(MetaState state, MetaEntry.CompleteHandoff op) {
+    private static MetaEntry complete(MetaState state, MetaEntry.AdvanceMigration op) {
         StreamAssignment stream = state.stream(op.account(), op.stream());
         ConsumerAssignment consumer = state.consumer(op.account(), op.stream(), op.consumer());
         if (op.consumer().isEmpty() && stream != null && isUnchanged(stream.group(), op.group())) {
@@ -86,10 +86,10 @@ final class ReplicaHandoff {
         return op;
     }
 
-    /** Marks the dropped peers as leaving or, if the peers are unchanged, ends the handoff. */
+    /** Marks the dropped peers as leaving or, if the peers are unchanged, ends the migration. */
     private static GroupAssignment completeGroup(GroupAssignment group, GroupAssignment next) {
         return next.peers().equals(group.peers())
-                ? group.withHandoff(List.of(), RaftView.NO_PEER)
+                ? group.withMigration(List.of(), RaftView.NO_PEER)
                 : transition(group, next.withPreferred(RaftView.NO_PEER));
     }
 
