@@ -52,10 +52,10 @@ public class EventQueueBench extends BenchmarkDefaults {
         RandomSource random = new RandomSource(RaftSimulations.SEED);
         long[] delays = new long[DELAY_COUNT];
         for (int i = 0; i < DELAY_COUNT; i++) {
-            boolean isMessage = random.below(5, RandomStream.TICKER, 0, i, 0) < 4;
+            boolean isMessage = random.below(5, RandomStream.TIMER_JITTER, 0, i, 0) < 4;
             delays[i] = isMessage
-                    ? 200 + random.below(2_000, RandomStream.TICKER, 1, i, 0)
-                    : Micros.SECOND + random.below(8 * Micros.SECOND, RandomStream.TICKER, 2, i, 0);
+                    ? 200 + random.below(2_000, RandomStream.TIMER_JITTER, 1, i, 0)
+                    : Micros.SECOND + random.below(8 * Micros.SECOND, RandomStream.TIMER_JITTER, 2, i, 0);
         }
         return delays;
     }

@@ -477,7 +477,7 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
                 + env.random()
                         .below(
                                 JITTER_RANGE,
-                                RandomStream.TICKER,
+                                RandomStream.TIMER_JITTER,
                                 env.server(),
                                 node.name().hashCode(),
                                 env.now());

@@ -38,7 +38,12 @@ final class ConsumerSnapshotPolicy {
     void start(RaftMember raft) {
         member = raft;
         long jitter = env.random()
-                .below(JITTER, RandomStream.TICKER, env.server(), raft.group().hashCode(), env.now());
+                .below(
+                        JITTER,
+                        RandomStream.TIMER_JITTER,
+                        env.server(),
+                        raft.group().hashCode(),
+                        env.now());
         scheduleTick(raft, PERIOD + jitter);
     }
 

@@ -27,8 +27,8 @@ public enum RandomStream {
     PREFERRED_LEADER(7),
     /** Ids that nats-server generates randomly. Keys: kind, counter. */
     IDS(8),
-    /** Phase and jitter of periodic tasks. Keys: server, counter. */
-    TICKER(9),
+    /** Phase and jitter of timers. Keys: the server or link, and a counter or the time. */
+    TIMER_JITTER(9),
     /** Client behavior. Keys: client, counter. */
     CLIENT(10),
     /**

@@ -132,7 +132,7 @@ public final class SourceReplicator {
         long jitter = env.random()
                 .below(
                         START_JITTER_MILLIS,
-                        RandomStream.TICKER,
+                        RandomStream.TIMER_JITTER,
                         env.server(),
                         replicatorKey().hashCode(),
                         env.now());

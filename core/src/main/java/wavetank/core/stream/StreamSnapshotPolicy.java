@@ -35,7 +35,12 @@ final class StreamSnapshotPolicy {
     /** Starts the periodic timer when the replica joins a Raft group. */
     void start(RaftMember raft) {
         long phase = env.random()
-                .below(JITTER, RandomStream.TICKER, env.server(), raft.group().hashCode(), env.now());
+                .below(
+                        JITTER,
+                        RandomStream.TIMER_JITTER,
+                        env.server(),
+                        raft.group().hashCode(),
+                        env.now());
         retries = new SnapshotRetryState(PERIOD + phase);
         scheduleTimer(raft);
     }

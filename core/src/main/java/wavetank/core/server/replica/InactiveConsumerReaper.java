@@ -38,7 +38,7 @@ final class InactiveConsumerReaper {
                 + env.random()
                         .below(
                                 RETRY_JITTER,
-                                RandomStream.TICKER,
+                                RandomStream.TIMER_JITTER,
                                 env.server(),
                                 consumer.assignment.name().hashCode(),
                                 env.now());

@@ -149,8 +149,9 @@ final class RetentionEnforcer {
             stream.interestCheckScheduled = true;
             long now = server.env().now();
             int groupHash = stream.assignment.group().name().hashCode();
-            long jitter =
-                    server.env().random().below(CHECK_JITTER, RandomStream.TICKER, server.self(), groupHash, ~now);
+            long jitter = server.env()
+                    .random()
+                    .below(CHECK_JITTER, RandomStream.TIMER_JITTER, server.self(), groupHash, ~now);
             scheduleCheck(stream, CHECK_PERIOD + jitter);
         }
     }
@@ -163,7 +164,7 @@ final class RetentionEnforcer {
                     .random()
                     .below(
                             RECOVERY_JITTER_SECONDS,
-                            RandomStream.TICKER,
+                            RandomStream.TIMER_JITTER,
                             server.self(),
                             groupHash,
                             server.env().now());

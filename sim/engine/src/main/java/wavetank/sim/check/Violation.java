@@ -34,7 +34,7 @@ public record Violation(
         this(invariant, severity, at, group, servers, 1, expected, actual);
     }
 
-    /** Creates a violation that occurred once and is not waived. */
+    /** Creates a violation that occurred once, with severity {@link Severity#VIOLATION}. */
     public Violation(
             Invariant invariant, long at, String group, List<Integer> servers, String expected, String actual) {
         this(invariant, Severity.VIOLATION, at, group, servers, expected, actual);

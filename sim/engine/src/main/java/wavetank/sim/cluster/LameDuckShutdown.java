@@ -71,7 +71,8 @@ final class LameDuckShutdown {
             endProcess.run();
             return;
         }
-        long randomDelay = runtime.random().below(interval, RandomStream.TICKER, host.index(), runtime.now(), next);
+        long randomDelay =
+                runtime.random().below(interval, RandomStream.TIMER_JITTER, host.index(), runtime.now(), next);
         runAfterDelay(Math.max(randomDelay, interval / 2), () -> closeClients(clients, next + 1, interval));
     }
 }

@@ -43,12 +43,17 @@ final class RouteManager {
         return links.link(from.index(), to.index());
     }
 
-    /** Connects two servers after the dial time plus {@code extraDelay} µs, unless either restarts first. */
+    /** Connects two servers after the boot time, the dial time and {@code extraDelay} µs, unless one restarts. */
     void dial(SimServer a, SimServer b, long extraDelay) {
         int incarnationA = a.incarnation();
         int incarnationB = b.incarnation();
         long jitter = runtime.random()
-                .below(ServiceTimes.DIAL_JITTER, RandomStream.TICKER, link(a, b).number(), runtime.now(), incarnationA);
+                .below(
+                        ServiceTimes.DIAL_JITTER,
+                        RandomStream.TIMER_JITTER,
+                        link(a, b).number(),
+                        runtime.now(),
+                        incarnationA);
         long delay = ServiceTimes.BOOT + extraDelay + ServiceTimes.DIAL_MIN + jitter;
         runtime.loop().at(runtime.now() + delay, () -> {
             if (a.incarnation() == incarnationA && b.incarnation() == incarnationB) {
@@ -109,6 +114,6 @@ final class RouteManager {
     long timeUntilStale(SimServer unresponsive, SimServer other) {
         long interval = pingInterval(other, unresponsive);
         int linkNumber = link(other, unresponsive).number();
-        return 2 * interval + runtime.random().below(interval, RandomStream.TICKER, linkNumber, runtime.now(), 1);
+        return 2 * interval + runtime.random().below(interval, RandomStream.TIMER_JITTER, linkNumber, runtime.now(), 1);
     }
 }

@@ -271,7 +271,9 @@ public final class SimServer extends Host {
         return syncInterval == 0
                 ? SyncSchedule.ALWAYS
                 : SyncSchedule.every(
-                        syncInterval, now, runtime.random().uniformDouble(RandomStream.TICKER, index(), store, now));
+                        syncInterval,
+                        now,
+                        runtime.random().uniformDouble(RandomStream.TIMER_JITTER, index(), store, now));
     }
 
     /** Returns the groups whose logs are stored in files. */

@@ -91,7 +91,7 @@ public final class EventLoop {
 
     /** Schedules the event at its {@link Event#time}, which must not be in the past. */
     public void schedule(Event event) {
-        event.schedulingOrder = now;
+        event.tieBreakTime = now;
         enqueue(event);
     }
 
@@ -101,7 +101,7 @@ public final class EventLoop {
      */
     public void scheduleAsOf(long scheduledAt, Event event) {
         assert scheduledAt <= now : scheduledAt + " is after the current time " + now;
-        event.schedulingOrder = scheduledAt;
+        event.tieBreakTime = scheduledAt;
         enqueue(event);
     }
 
@@ -111,7 +111,7 @@ public final class EventLoop {
      */
     public void release(Event event, long time, WaitStage stage) {
         event.time = time;
-        event.schedulingOrder = now - stage.backdateMicros;
+        event.tieBreakTime = now - stage.backdateMicros;
         enqueue(event);
     }
 
@@ -145,7 +145,7 @@ public final class EventLoop {
     }
 
     private void scheduleRepeating(TaskEvent task) {
-        task.schedulingOrder = task.time;
+        task.tieBreakTime = task.time;
         enqueue(task);
     }
 
@@ -234,9 +234,9 @@ public final class EventLoop {
 
     private void dispatch(Event event) {
         // An event released at the current time must not move the position used by isPast() backwards.
-        if (event.schedulingOrder >= 0 || event.time != now) {
+        if (event.tieBreakTime >= 0 || event.time != now) {
             now = event.time;
-            currentScheduledAt = event.schedulingOrder;
+            currentScheduledAt = event.tieBreakTime;
             currentGroup = event.group;
         }
         handledEvents++;

@@ -14,9 +14,9 @@ import wavetank.core.kernel.Event;
  * slot go to a {@link TimingWheel}.
  *
  * <p>Keys are valid for one window of 65 ms. Within a window, events enter the slots in (scheduling time, group) order,
- * so a serial number can replace these two sort keys. An event that falls within the window but cannot get a slot ends
- * the window, and all events in the slots move to the wheel. If an event in the wheel and one in a slot compare equal,
- * the one in the wheel was therefore inserted first.
+ * so a serial number can replace these two sort keys. An event that is scheduled and due within the window but cannot
+ * get a slot ends the window, and all events in the slots move to the wheel. If an event in the wheel and one in a slot
+ * compare equal, the one in the wheel was therefore inserted first.
  */
 public final class EventQueue {
     private static final int SLOTS = 16;
@@ -88,7 +88,7 @@ public final class EventQueue {
         long rank = rank(event);
         int slot = Integer.numberOfTrailingZeros(freeSlots);
         if (offset >= WINDOW_MICROS
-                || event.schedulingOrder < windowStart
+                || event.tieBreakTime < windowStart
                 || rank < lastRank
                 || serial == 1 << TIME_SHIFT
                 || slot >= keys.length) {
@@ -106,7 +106,7 @@ public final class EventQueue {
 
     /** Packs (scheduling time, group) into one number, for an event scheduled in the current window. */
     private long rank(Event event) {
-        return (event.schedulingOrder - windowStart << Integer.SIZE) + event.group;
+        return (event.tieBreakTime - windowStart << Integer.SIZE) + event.group;
     }
 
     /**
@@ -128,9 +128,9 @@ public final class EventQueue {
     }
 
     private void placeInWheelOrNewWindow(Event event) {
-        boolean shortDelay = event.schedulingOrder < event.time && event.time - event.schedulingOrder < SHORT_DELAY;
+        boolean shortDelay = event.tieBreakTime < event.time && event.time - event.tieBreakTime < SHORT_DELAY;
         boolean beyondWindow = event.time - windowStart >= WINDOW_MICROS;
-        if (event.schedulingOrder < windowStart || (beyondWindow && !shortDelay)) {
+        if (event.tieBreakTime < windowStart || (beyondWindow && !shortDelay)) {
             wheel.schedule(event);
         } else if (Integer.bitCount(~freeSlots) == SLOTS || (!beyondWindow && rank(event) < lastRank)) {
             // This is a burst of events. The new window starts when the burst is due, because events slotted before
@@ -138,7 +138,7 @@ public final class EventQueue {
             startWindow(event.time);
             wheel.schedule(event);
         } else {
-            startWindow(event.schedulingOrder);
+            startWindow(event.tieBreakTime);
             boolean slotted = tryInsertIntoSlot(event);
             assert slotted : event;
         }

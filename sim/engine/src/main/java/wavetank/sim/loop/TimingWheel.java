@@ -171,8 +171,8 @@ final class TimingWheel {
 
     /** Compares two events that have the same time. */
     private static boolean isBeforeAtSameTime(Event event, Event other) {
-        return event.schedulingOrder < other.schedulingOrder
-                || (event.schedulingOrder == other.schedulingOrder && event.group < other.group);
+        return event.tieBreakTime < other.tieBreakTime
+                || (event.tieBreakTime == other.tieBreakTime && event.group < other.group);
     }
 
     /**

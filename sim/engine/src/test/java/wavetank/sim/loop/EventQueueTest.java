@@ -58,7 +58,7 @@ class EventQueueTest {
     private static final class Model {
         private final PriorityQueue<NumberedEvent> heap =
                 new PriorityQueue<>(Comparator.<NumberedEvent>comparingLong(e -> e.time)
-                        .thenComparingLong(e -> e.schedulingOrder)
+                        .thenComparingLong(e -> e.tieBreakTime)
                         .thenComparingInt(e -> e.group)
                         .thenComparingInt(e -> e.number));
 
@@ -78,7 +78,7 @@ class EventQueueTest {
         for (QueueOperation operation : operations) {
             if (operation.isSchedule()) {
                 NumberedEvent event = new NumberedEvent(now + operation.delay(), number++);
-                event.schedulingOrder = now - operation.age();
+                event.tieBreakTime = now - operation.age();
                 event.group = operation.group();
                 queue.schedule(event);
                 model.heap.add(event);
@@ -111,7 +111,7 @@ class EventQueueTest {
         for (int number = 0; number < 6_000; ) {
             if (model.heap.size() < maxPending && (model.heap.isEmpty() || random.nextInt(3) > 0)) {
                 NumberedEvent event = new NumberedEvent(now + (random.nextLong(4) << delayShift), number++);
-                event.schedulingOrder = random.nextInt(1_000) == 0 ? event.time : now;
+                event.tieBreakTime = random.nextInt(1_000) == 0 ? event.time : now;
                 event.group = random.nextInt(groups);
                 queue.schedule(event);
                 model.heap.add(event);
@@ -144,7 +144,7 @@ class EventQueueTest {
             Event polled = queue.poll(Micros.NEVER);
             assertThat(polled).isSameAs(model.poll(Micros.NEVER));
             NumberedEvent event = new NumberedEvent(polled.time + group % 3 / 2, number++);
-            event.schedulingOrder = polled.time;
+            event.tieBreakTime = polled.time;
             event.group = group;
             queue.schedule(event);
             model.heap.add(event);

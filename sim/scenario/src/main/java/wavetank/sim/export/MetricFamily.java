@@ -39,13 +39,13 @@ enum MetricFamily {
     NUM_PENDING("jetstream_consumer_num_pending", "Messages not yet delivered."),
 
     SERVER_UP("wavetank_server_up", "1 if the server process is running or paused."),
-    REPLICA_LEADS("wavetank_replica_leads", "1 if the replica is the leader of its group."),
+    REPLICA_IS_LEADER("wavetank_replica_is_leader", "1 if the replica is the leader of its group."),
     REPLICA_TERM("wavetank_replica_term", "Raft term of the replica."),
     REPLICA_COMMIT("wavetank_replica_commit", "Raft commit index of the replica."),
     REPLICA_LAG("wavetank_replica_lag", "Entries by which the replica lags, according to the leader."),
     ELECTIONS("wavetank_elections", "Leaders elected in the group.", true),
     ACKNOWLEDGED("wavetank_acknowledged", "Published messages that were acknowledged.", true),
-    FAULTS("wavetank_faults_in_force", "Faults that have not been healed.");
+    FAULTS("wavetank_active_faults", "Faults that have not been healed.");
 
     final String metricName;
     final String help;

@@ -200,7 +200,7 @@ public final class OpenMetricsExporter extends NoOpOutput implements RunExporter
                 scenarioRun.inspector().leader(group).map(SimServer::name).orElse("");
         for (SimServer server : scenarioRun.inspector().peers(group)) {
             String labels = labels("group", group.text(), "server_name", server.name());
-            put(MetricFamily.REPLICA_LEADS, labels, leaderName.equals(server.name()) ? 1 : 0);
+            put(MetricFamily.REPLICA_IS_LEADER, labels, leaderName.equals(server.name()) ? 1 : 0);
             RaftView view = scenarioRun.inspector().view(server, group);
             if (view != null) {
                 put(MetricFamily.REPLICA_TERM, labels, view.term());

@@ -40,7 +40,7 @@ final class CommandInvariants implements ClusterObserver {
 
     @Override
     public void onRequest(long now, SimClient client, long request, String subject, Headers headers, Payload payload) {
-        if (!client.identifiesLibrary()
+        if (!client.hasClientInfo()
                 || !subject.startsWith(API_PREFIX)
                 || subject.startsWith(PULL_PREFIX)
                 || subject.startsWith(DIRECT_GET_PREFIX)) {

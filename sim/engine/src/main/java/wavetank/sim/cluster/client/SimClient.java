@@ -93,10 +93,8 @@ public final class SimClient {
         return user;
     }
 
-    /**
-     * Returns whether the connection belongs to a program that identifies its library, such as the {@code nats} CLI.
-     */
-    public boolean identifiesLibrary() {
+    /** Returns whether the client sent a name, language or version in its CONNECT, as the {@code nats} CLI does. */
+    public boolean hasClientInfo() {
         return library.hasAnyField();
     }
 

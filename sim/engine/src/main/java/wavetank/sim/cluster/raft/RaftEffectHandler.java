@@ -22,7 +22,7 @@ final class RaftEffectHandler implements RaftEffects {
     private final CrashPoints crashPoints;
     private GroupMember member;
 
-    /** The member and time of the last call to {@link #syncOncePerStep} that performed a sync. */
+    /** The member and time of the last call to {@link #syncOncePerInstant} that performed a sync. */
     private @Nullable GroupMember lastSyncMember;
 
     private long lastSyncAt;
@@ -204,7 +204,7 @@ final class RaftEffectHandler implements RaftEffects {
     public void stored(long index, int bytes) {
         crashPoints.afterWrite(member.server(), WriteKind.LOG);
         if (member.syncsWrites()) {
-            syncOncePerStep();
+            syncOncePerInstant();
         } else {
             disk.enqueueOperation(member, loop.now(), disk.writeTime(member));
         }
@@ -214,7 +214,7 @@ final class RaftEffectHandler implements RaftEffects {
      * Syncs the log, as {@code sync_interval: always} requires before a response is sent. Consecutive writes by one
      * member at the same virtual time share one sync.
      */
-    private void syncOncePerStep() {
+    private void syncOncePerInstant() {
         if (lastSyncMember != member || lastSyncAt != loop.now()) {
             lastSyncMember = member;
             lastSyncAt = loop.now();

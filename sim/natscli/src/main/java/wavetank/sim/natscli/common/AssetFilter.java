@@ -63,14 +63,14 @@ public final class AssetFilter<T> {
 
     public void addCreatedFilter(Function<T, Instant> creationTime) throws CommandException {
         if (!args.string("created").isEmpty()) {
-            Duration age = Duration.ofNanos(FilterFlags.parseDuration(args, "created"));
+            Duration age = Duration.ofNanos(QueryFlags.parseDuration(args, "created"));
             addInvertible(asset -> creationTime.apply(asset).plus(age).isBefore(now));
         }
     }
 
     public void addReplicasFilter(ToIntFunction<T> replicaCount) {
         if (args.number("replicas") > 0) {
-            add(asset -> FilterFlags.matchesMaximum(replicaCount.applyAsInt(asset), args.number("replicas"), invert));
+            add(asset -> QueryFlags.matchesMaximum(replicaCount.applyAsInt(asset), args.number("replicas"), invert));
         }
     }
 

@@ -9,7 +9,7 @@ import wavetank.sim.natscli.client.CliSession;
 import wavetank.sim.natscli.client.CommandException;
 import wavetank.sim.natscli.client.JsmClient;
 import wavetank.sim.natscli.common.AssetSelector;
-import wavetank.sim.natscli.common.FilterFlags;
+import wavetank.sim.natscli.common.QueryFlags;
 
 /**
  * Implementation of {@code consumer copy}. Like natscli v0.4.0, it accepts the flags of {@code consumer add} but
@@ -82,7 +82,7 @@ final class ConsumerCopyAction {
         }
         if (!config.deliverSubject().isEmpty()) {
             if (!args.string("heartbeat").isEmpty()) {
-                config.idleHeartbeatNanos(FilterFlags.parseDuration(args, "heartbeat"));
+                config.idleHeartbeatNanos(QueryFlags.parseDuration(args, "heartbeat"));
             }
             config.flowControl(args.isExplicit("flow-control") ? args.isTrue("flow-control") : config.flowControl());
         }

@@ -11,7 +11,7 @@ import wavetank.sim.natscli.client.JsmClient;
 import wavetank.sim.natscli.common.AssetFilter;
 import wavetank.sim.natscli.common.AssetSelector;
 import wavetank.sim.natscli.common.ExpressionBindings;
-import wavetank.sim.natscli.common.FilterFlags;
+import wavetank.sim.natscli.common.QueryFlags;
 
 /** The consumer filter of {@code consumer find} and {@code consumer cluster balance}. */
 final class ConsumerQuery {
@@ -60,11 +60,11 @@ final class ConsumerQuery {
         if (args.isTrue("bound")) {
             filter.addInvertible(c -> isPush(c) ? c.pushBound() : c.numWaiting() > 0);
         }
-        filter.add(c -> FilterFlags.matchesFewerThan(c.numWaiting(), args.number("waiting"), filter.invert));
-        filter.add(c -> FilterFlags.matchesFewerThan(c.numAckPending(), args.number("ack-pending"), filter.invert));
-        filter.add(c -> FilterFlags.matchesFewerThan(c.numPending(), args.number("pending"), filter.invert));
+        filter.add(c -> QueryFlags.matchesFewerThan(c.numWaiting(), args.number("waiting"), filter.invert));
+        filter.add(c -> QueryFlags.matchesFewerThan(c.numAckPending(), args.number("ack-pending"), filter.invert));
+        filter.add(c -> QueryFlags.matchesFewerThan(c.numPending(), args.number("pending"), filter.invert));
         if (!args.string("idle").isEmpty()) {
-            Instant idleCutoff = filter.now.minusNanos(FilterFlags.parseDuration(args, "idle"));
+            Instant idleCutoff = filter.now.minusNanos(QueryFlags.parseDuration(args, "idle"));
             filter.add(c -> !c.delivered().lastActive().equals(ApiTime.ZERO)
                     && c.delivered().lastActive().isAfter(idleCutoff) != filter.invert);
         }

@@ -20,7 +20,7 @@ import wavetank.sim.natscli.client.DirectGetReader;
 import wavetank.sim.natscli.client.JsmClient;
 import wavetank.sim.natscli.client.NatsGoClient;
 import wavetank.sim.natscli.client.PullSubscription;
-import wavetank.sim.natscli.common.FilterFlags;
+import wavetank.sim.natscli.common.QueryFlags;
 import wavetank.sim.natscli.format.Humanize;
 
 /**
@@ -185,7 +185,7 @@ final class StreamSubscriber {
             config.deliverPolicy(DeliverPolicy.NEW);
             logStart(prefix + "for new messages");
         } else if (!args.string("since").isEmpty()) {
-            long sinceNanos = FilterFlags.parseDuration(args, "since");
+            long sinceNanos = QueryFlags.parseDuration(args, "since");
             config.optStartTime(session.now().minusNanos(sinceNanos));
             config.deliverPolicy(DeliverPolicy.BY_START_TIME);
             logStart(prefix + "since " + Humanize.duration(session.style(), sinceNanos));
@@ -235,7 +235,7 @@ final class StreamSubscriber {
             logStart(prefix + "delivering any new messages received");
             return atSequence(lastSeq + 1);
         } else if (!args.string("since").isEmpty()) {
-            long sinceNanos = FilterFlags.parseDuration(args, "since");
+            long sinceNanos = QueryFlags.parseDuration(args, "since");
             logStart(prefix + "starting with messages since " + Humanize.duration(session.style(), sinceNanos));
             return new DirectGetReader.StartPosition(lastSeq + 1, session.now().minusNanos(sinceNanos), List.of());
         } else if (args.isTrue("last-per-subject")) {

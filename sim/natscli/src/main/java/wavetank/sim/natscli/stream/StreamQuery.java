@@ -16,7 +16,7 @@ import wavetank.sim.natscli.client.CommandException;
 import wavetank.sim.natscli.client.JsmClient;
 import wavetank.sim.natscli.common.AssetFilter;
 import wavetank.sim.natscli.common.ExpressionBindings;
-import wavetank.sim.natscli.common.FilterFlags;
+import wavetank.sim.natscli.common.QueryFlags;
 
 /** The stream filter of {@code stream find} and {@code stream cluster balance}. */
 final class StreamQuery {
@@ -47,11 +47,11 @@ final class StreamQuery {
         filter.add(s ->
                 args.isTrue("all") || !AssetNames.isInternalStream(s.config().name()));
         if (!args.string("server-name").isEmpty()) {
-            Pattern pattern = FilterFlags.parsePattern(args, "server-name");
+            Pattern pattern = QueryFlags.parsePattern(args, "server-name");
             filter.addInvertible(s -> serversOf(s).stream().anyMatch(pattern.asPredicate()));
         }
         if (!args.string("cluster").isEmpty()) {
-            Pattern pattern = FilterFlags.parsePattern(args, "cluster");
+            Pattern pattern = QueryFlags.parsePattern(args, "cluster");
             filter.addInvertible(s ->
                     s.cluster() != null && pattern.matcher(s.cluster().name()).find());
         }
@@ -60,8 +60,8 @@ final class StreamQuery {
         }
         filter.addCreatedFilter(StreamInfo::created);
         if (args.number("consumers") >= 0) {
-            filter.add(s ->
-                    FilterFlags.matchesMaximum(s.state().consumerCount(), args.number("consumers"), filter.invert));
+            filter.add(
+                    s -> QueryFlags.matchesMaximum(s.state().consumerCount(), args.number("consumers"), filter.invert));
         }
         if (!args.string("subject").isEmpty()) {
             filter.add(s -> s.config().subjects().stream().anyMatch(this::matchesSubjectFlag));
@@ -95,7 +95,7 @@ final class StreamQuery {
         if (args.string("idle").isEmpty()) {
             return true;
         }
-        Instant idleCutoff = filter.now.minusNanos(FilterFlags.parseDuration(args, "idle"));
+        Instant idleCutoff = filter.now.minusNanos(QueryFlags.parseDuration(args, "idle"));
         boolean idle = stream.state().lastTs().isBefore(idleCutoff);
         if (idle && stream.state().consumerCount() > 0) {
             for (ConsumerInfo consumer :

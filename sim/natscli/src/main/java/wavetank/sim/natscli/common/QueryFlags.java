@@ -7,8 +7,8 @@ import wavetank.sim.natscli.args.ParsedArgs;
 import wavetank.sim.natscli.client.CommandException;
 
 /** Flag parsing and threshold tests shared by the stream and consumer queries (jsm.go). */
-public final class FilterFlags {
-    private FilterFlags() {}
+public final class QueryFlags {
+    private QueryFlags() {}
 
     /** Parses a string flag as a duration (ns). */
     public static long parseDuration(ParsedArgs args, String flag) throws CommandException {
