@@ -2,8 +2,7 @@ package wavetank.sim.gocompat;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.Nulls;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
+import com.google.common.collect.ImmutableMap;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.databind.DeserializationFeature;
@@ -77,14 +76,21 @@ public final class GoJsonMapper {
     private record Inline(Object record) {}
 
     private static final class InlineSerializer extends ValueSerializer<Inline> {
-        private final Map<Class<?>, ValueSerializer<Object>> serializers = new ConcurrentHashMap<>();
+        /** Immutable, because parallel runs share the mapper. An entry that is lost in a race is created again. */
+        private ImmutableMap<Class<?>, ValueSerializer<Object>> serializers = ImmutableMap.of();
 
         @Override
         public void serialize(Inline inline, JsonGenerator generator, SerializationContext context) {
-            serializers
-                    .computeIfAbsent(inline.record().getClass(), type -> context.findValueSerializer(type)
-                            .unwrappingSerializer(NameTransformer.NOP))
-                    .serialize(inline.record(), generator, context);
+            Class<?> type = inline.record().getClass();
+            ValueSerializer<Object> serializer = serializers.get(type);
+            if (serializer == null) {
+                serializer = context.findValueSerializer(type).unwrappingSerializer(NameTransformer.NOP);
+                serializers = ImmutableMap.<Class<?>, ValueSerializer<Object>>builder()
+                        .putAll(serializers)
+                        .put(type, serializer)
+                        .buildKeepingLast();
+            }
+            serializer.serialize(inline.record(), generator, context);
         }
     }
 }
