@@ -19,6 +19,9 @@ import wavetank.sim.net.Latency;
 class RaftSimulationTest {
     private static final int ROUNDS = 20_000;
 
+    /** Rounds before allocation is measured. One-time allocations, some of which depend on the JIT, end before this. */
+    private static final int WARM_UP_ROUNDS = 5 * ROUNDS;
+
     private final RaftSimulation simulation = new RaftSimulation(RaftSimulation.Spec.of(7, 5));
 
     private static RaftSimulationGroup addGroupAndAwaitLeader(RaftSimulation simulation, long peers) {
@@ -178,7 +181,7 @@ class RaftSimulationTest {
 
     private static double allocatedBytesPerRound(Runnable round) {
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-        for (int i = 0; i < ROUNDS; i++) {
+        for (int i = 0; i < WARM_UP_ROUNDS; i++) {
             round.run();
         }
         long before = threads.getCurrentThreadAllocatedBytes();
@@ -197,7 +200,7 @@ class RaftSimulationTest {
             group.flush();
             simulation.runUntil(simulation.now() + 20_000);
         });
-        assertThat(group.applied(group.leader())).isGreaterThan(2 * ROUNDS);
+        assertThat(group.applied(group.leader())).isGreaterThan(WARM_UP_ROUNDS + ROUNDS);
         assertThat(bytes).isLessThan(0.1);
     }
 
@@ -214,7 +217,7 @@ class RaftSimulationTest {
             simulation.reconnect(oldLeader);
             simulation.runUntil(simulation.now() + 2 * SECOND);
         });
-        assertThat(group.electionCount()).isGreaterThan(2 * ROUNDS);
+        assertThat(group.electionCount()).isGreaterThan(WARM_UP_ROUNDS + ROUNDS);
         assertThat(bytes).isLessThan(0.1);
     }
 
@@ -224,7 +227,7 @@ class RaftSimulationTest {
         addGroupAndAwaitLeader(simulation, 0b11111);
         long before = simulation.messageCount();
         double bytes = allocatedBytesPerRound(() -> simulation.runUntil(simulation.now() + SECOND));
-        assertThat(simulation.messageCount() - before).isGreaterThan(2 * 8 * ROUNDS - 100);
+        assertThat(simulation.messageCount() - before).isGreaterThan(8 * (WARM_UP_ROUNDS + ROUNDS) - 100);
         assertThat(bytes).isLessThan(0.1);
     }
 }
