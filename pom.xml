@@ -89,6 +89,11 @@
       </dependency>
       <dependency>
         <groupId>io.github.wavetank</groupId>
+        <artifactId>wavetank-harness</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.github.wavetank</groupId>
         <artifactId>wavetank-natscli</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -462,7 +467,7 @@
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
                   <!-- record-builder drops @Nullable from the builders it generates, so NullAway treats them as unannotated. -->
-                  <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=wavetank -XepOpt:NullAway:UnannotatedClasses=wavetank.core.api.stream.StreamConfigBuilder,wavetank.core.api.consumer.ConsumerConfigBuilder,wavetank.sim.scenario.ScenarioBuilder -XepOpt:NullAway:AssertsEnabled=true -Xep:OperatorPrecedence:OFF -Xep:BadImport:OFF -Xep:StringSplitter:OFF -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.*</arg>
+                  <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=wavetank -XepOpt:NullAway:UnannotatedClasses=wavetank.core.api.stream.StreamConfigBuilder,wavetank.core.api.consumer.ConsumerConfigBuilder,wavetank.sim.model.ScenarioBuilder -XepOpt:NullAway:AssertsEnabled=true -Xep:OperatorPrecedence:OFF -Xep:BadImport:OFF -Xep:StringSplitter:OFF -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.*</arg>
                 </compilerArgs>
                 <annotationProcessorPaths>
                   <path>

@@ -15,6 +15,7 @@
   <modules>
     <module>protocol</module>
     <module>engine</module>
+    <module>harness</module>
     <module>natscli</module>
     <module>scenario</module>
     <module>serve</module>

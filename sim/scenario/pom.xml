@@ -14,7 +14,7 @@
   <dependencies>
     <dependency>
       <groupId>io.github.wavetank</groupId>
-      <artifactId>wavetank-engine</artifactId>
+      <artifactId>wavetank-harness</artifactId>
     </dependency>
     <dependency>
       <groupId>io.github.wavetank</groupId>
@@ -31,10 +31,6 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>io.soabase.record-builder</groupId>
-      <artifactId>record-builder-core</artifactId>
-    </dependency>
-    <dependency>
       <groupId>io.github.wavetank</groupId>
       <artifactId>wavetank-protocol</artifactId>
       <type>test-jar</type>
@@ -44,18 +40,6 @@
 
   <build>
     <plugins>
-      <plugin>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <configuration>
-          <annotationProcessorPaths combine.children="append">
-            <path>
-              <groupId>io.soabase.record-builder</groupId>
-              <artifactId>record-builder-processor</artifactId>
-              <version>${record-builder.version}</version>
-            </path>
-          </annotationProcessorPaths>
-        </configuration>
-      </plugin>
       <plugin>
         <!-- Test fixtures that higher modules reuse. -->
         <artifactId>maven-jar-plugin</artifactId>

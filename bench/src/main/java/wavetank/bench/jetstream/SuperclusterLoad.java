@@ -8,11 +8,11 @@ import java.lang.management.MemoryType;
 import java.util.List;
 import java.util.Locale;
 import wavetank.sim.cluster.SimServer;
+import wavetank.sim.model.GroupRef;
 import wavetank.sim.natscli.format.CliStyle;
 import wavetank.sim.run.ScenarioRun;
 import wavetank.sim.run.command.CommandResult;
 import wavetank.sim.run.output.NoOpOutput;
-import wavetank.sim.scenario.GroupRef;
 import wavetank.sim.scenario.file.ScenarioReader;
 
 /**

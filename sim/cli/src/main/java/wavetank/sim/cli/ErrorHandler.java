@@ -13,7 +13,7 @@ import picocli.CommandLine.ParseResult;
 import wavetank.sim.cli.support.CliConsole;
 import wavetank.sim.cli.support.ExitCodes;
 import wavetank.sim.cli.support.UsageException;
-import wavetank.sim.scenario.ScenarioException;
+import wavetank.sim.model.ScenarioException;
 
 /**
  * Converts exceptions to a message on stderr and an exit status.

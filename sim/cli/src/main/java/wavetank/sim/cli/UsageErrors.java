@@ -6,7 +6,7 @@ import java.util.Locale;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
-import wavetank.sim.scenario.text.SpellingSuggester;
+import wavetank.sim.model.text.SpellingSuggester;
 
 /** Formatter that turns picocli parse errors into one-line messages. */
 final class UsageErrors {

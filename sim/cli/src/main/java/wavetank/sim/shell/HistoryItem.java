@@ -2,9 +2,9 @@ package wavetank.sim.shell;
 
 import java.util.List;
 import java.util.Optional;
-import wavetank.sim.scenario.Action;
-import wavetank.sim.scenario.TextTemplate;
-import wavetank.sim.scenario.TimelineEntry;
+import wavetank.sim.model.Action;
+import wavetank.sim.model.TextTemplate;
+import wavetank.sim.model.TimelineEntry;
 import wavetank.sim.scenario.yaml.YamlNode;
 
 /**

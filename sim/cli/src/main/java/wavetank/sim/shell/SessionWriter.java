@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import wavetank.sim.scenario.text.DurationFormat;
+import wavetank.sim.model.text.DurationFormat;
 import wavetank.sim.scenario.yaml.InputLine;
 import wavetank.sim.scenario.yaml.YamlNode;
 import wavetank.sim.scenario.yaml.YamlReader;

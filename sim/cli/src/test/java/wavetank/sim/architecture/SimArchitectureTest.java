@@ -54,8 +54,25 @@ final class SimArchitectureTest {
         allow(layers, "sim.gocompat", List.of("core.api", "core.kernel"));
         allow(layers, "sim.json", List.of("core.api", "core.kernel", "sim.gocompat"));
         allow(layers, "sim.natscli", List.of("core.api", "core.kernel", "sim.json", "sim.gocompat", "sim.backup"));
-        allow(layers, "sim.scenario", List.of("core.api", "core.kernel", "sim.check"));
-        allow(layers, "sim.importer", List.of("core.api", "core.kernel", "sim.json", "sim.gocompat", "sim.scenario"));
+        allow(layers, "sim.model", List.of("core.api", "core.kernel", "sim.check"));
+        allow(layers, "sim.scenario", List.of("core.api", "core.kernel", "sim.check", "sim.model"));
+        allow(
+                layers,
+                "sim.harness",
+                concat(
+                        core,
+                        "sim.loop",
+                        "sim.net",
+                        "sim.json",
+                        "sim.gocompat",
+                        "sim.cluster",
+                        "sim.check",
+                        "sim.trace",
+                        "sim.model"));
+        allow(
+                layers,
+                "sim.importer",
+                List.of("core.api", "core.kernel", "sim.json", "sim.gocompat", "sim.model", "sim.scenario"));
         allow(layers, "sim.wire", List.of("core.api", "sim.json", "sim.gocompat"));
         allow(layers, "sim.backup", concat(core, "sim.json", "sim.gocompat", "sim.wire"));
         allow(
@@ -65,7 +82,7 @@ final class SimArchitectureTest {
         allow(layers, "sim.check", concat(core, "sim.json", "sim.gocompat", "sim.cluster"));
         allow(layers, "sim.trace", concat(core, "sim.cluster"));
         allow(layers, "sim.conformance", concat(core, "sim.loop", "sim.json", "sim.gocompat", "sim.cluster"));
-        allow(layers, "sim.explain", concat(core, "sim.loop", "sim.natscli", "sim.scenario", "sim.cluster"));
+        allow(layers, "sim.explain", concat(core, "sim.loop", "sim.natscli", "sim.model", "sim.cluster"));
         List<String> runDependencies = concat(
                 core,
                 "sim.loop",
@@ -73,6 +90,8 @@ final class SimArchitectureTest {
                 "sim.json",
                 "sim.gocompat",
                 "sim.natscli",
+                "sim.model",
+                "sim.harness",
                 "sim.scenario",
                 "sim.cluster",
                 "sim.check",

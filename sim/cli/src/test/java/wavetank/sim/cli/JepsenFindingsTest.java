@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import wavetank.sim.cli.support.CliConsole;
 import wavetank.sim.cli.support.ExitCodes;
 import wavetank.sim.cli.support.ScenarioFiles;
-import wavetank.sim.scenario.Scenario;
+import wavetank.sim.model.Scenario;
 
 /**
  * Reproduces Jepsen's findings on NATS with two seeds per scenario. The table in

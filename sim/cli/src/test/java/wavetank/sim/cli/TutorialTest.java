@@ -13,7 +13,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
-import wavetank.sim.scenario.text.ShellWords;
+import wavetank.sim.model.text.ShellWords;
 
 /**
  * Runs every command in the tutorial and compares its output with the page. Pipes into {@code head -N} and

@@ -8,11 +8,11 @@ import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import wavetank.sim.model.Scenario;
+import wavetank.sim.model.text.DurationFormat;
 import wavetank.sim.natscli.format.CliStyle;
 import wavetank.sim.run.output.TextOutput;
-import wavetank.sim.scenario.Scenario;
 import wavetank.sim.scenario.file.ScenarioReader;
-import wavetank.sim.scenario.text.DurationFormat;
 
 /**
  * Enters the commands of the shell guide into one session and compares the transcript with the page.

@@ -12,13 +12,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
+import wavetank.sim.model.Scenario;
+import wavetank.sim.model.ScenarioException;
+import wavetank.sim.model.text.DurationFormat;
 import wavetank.sim.natscli.format.CliStyle;
 import wavetank.sim.run.ScenarioRun;
 import wavetank.sim.run.output.TextOutput;
-import wavetank.sim.scenario.Scenario;
-import wavetank.sim.scenario.ScenarioException;
 import wavetank.sim.scenario.file.ScenarioReader;
-import wavetank.sim.scenario.text.DurationFormat;
 
 class ShellSessionTest {
     private static final String BASE =

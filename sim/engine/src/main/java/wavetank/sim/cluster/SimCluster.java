@@ -2,6 +2,7 @@ package wavetank.sim.cluster;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -275,6 +276,11 @@ public final class SimCluster {
     /** Returns whether a client can connect to the server. */
     public boolean isReachable(SimServer server) {
         return server.acceptsClients() && !clientLinks.isCut(server.index());
+    }
+
+    /** Returns the first server, in topology order, that clients can reach. */
+    public Optional<SimServer> firstReachable() {
+        return servers().stream().filter(this::isReachable).findFirst();
     }
 
     /** Returns the injector for server overload. */

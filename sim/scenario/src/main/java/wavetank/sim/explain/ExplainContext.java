@@ -10,7 +10,7 @@ import wavetank.core.raft.RaftView;
 import wavetank.sim.cluster.ClusterObserver;
 import wavetank.sim.cluster.SimCluster;
 import wavetank.sim.cluster.SimServer;
-import wavetank.sim.scenario.GroupRef;
+import wavetank.sim.model.GroupRef;
 
 /**
  * A read-only view of a simulation at one instant, used to build explanations. Times are in virtual µs since the

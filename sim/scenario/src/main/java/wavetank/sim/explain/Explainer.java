@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.TreeSet;
 import wavetank.core.meta.StreamAssignment;
 import wavetank.sim.cluster.SimServer;
-import wavetank.sim.scenario.GroupRef;
+import wavetank.sim.model.GroupRef;
+import wavetank.sim.model.text.SpellingSuggester;
+import wavetank.sim.model.text.SyntaxException;
 import wavetank.sim.scenario.phrase.NameParser;
-import wavetank.sim.scenario.text.SpellingSuggester;
-import wavetank.sim.scenario.text.SyntaxException;
 
 /** Entry point of {@code explain}: parses a question and dispatches it to the explainer for its topic. */
 public final class Explainer {

@@ -11,9 +11,9 @@ import wavetank.core.raft.RaftView;
 import wavetank.core.server.ServerInspector;
 import wavetank.core.stream.StreamNode;
 import wavetank.sim.cluster.SimServer;
-import wavetank.sim.scenario.GroupRef;
-import wavetank.sim.scenario.text.DurationFormat;
-import wavetank.sim.scenario.text.Numbers;
+import wavetank.sim.model.GroupRef;
+import wavetank.sim.model.text.DurationFormat;
+import wavetank.sim.model.text.Numbers;
 
 /** Explains why a replica is or is not current, from the leader's view and from the replica's own state. */
 final class LagExplainer {

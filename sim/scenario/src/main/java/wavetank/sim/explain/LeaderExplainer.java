@@ -12,8 +12,8 @@ import wavetank.core.raft.RaftView;
 import wavetank.sim.cluster.SimServer;
 import wavetank.sim.explain.ElectionRecorder.Election;
 import wavetank.sim.explain.ElectionRecorder.ElectionStep;
-import wavetank.sim.scenario.GroupRef;
-import wavetank.sim.scenario.text.DurationFormat;
+import wavetank.sim.model.GroupRef;
+import wavetank.sim.model.text.DurationFormat;
 
 /** Explains how a group's leader was elected, or why the group has no leader. */
 final class LeaderExplainer {

@@ -20,9 +20,9 @@ import wavetank.core.raft.RaftView;
 import wavetank.core.server.ServerInspector;
 import wavetank.core.stream.StreamNode;
 import wavetank.sim.cluster.SimServer;
+import wavetank.sim.model.GroupRef;
+import wavetank.sim.model.text.DurationFormat;
 import wavetank.sim.natscli.format.Humanize;
-import wavetank.sim.scenario.GroupRef;
-import wavetank.sim.scenario.text.DurationFormat;
 
 /** Predicts the effects of a peer-remove by performing it in a fork, which is an independent copy of the simulation. */
 final class PeerRemoveExplainer {

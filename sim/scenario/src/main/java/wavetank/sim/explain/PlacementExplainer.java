@@ -20,11 +20,11 @@ import wavetank.core.placement.ServerView;
 import wavetank.core.raft.RaftView;
 import wavetank.core.server.ServerInspector;
 import wavetank.sim.cluster.SimServer;
+import wavetank.sim.model.GroupRef;
+import wavetank.sim.model.text.SizeFormat;
+import wavetank.sim.model.text.SyntaxException;
+import wavetank.sim.model.topology.AccountSpec;
 import wavetank.sim.natscli.format.Humanize;
-import wavetank.sim.scenario.GroupRef;
-import wavetank.sim.scenario.text.SizeFormat;
-import wavetank.sim.scenario.text.SyntaxException;
-import wavetank.sim.scenario.topology.AccountSpec;
 
 /**
  * Explains which servers host a stream, or would host a new one, and why the others were rejected (NATS

@@ -8,7 +8,7 @@ import java.util.Map;
 import wavetank.core.raft.RaftView;
 import wavetank.sim.cluster.SimCluster;
 import wavetank.sim.cluster.SimServer;
-import wavetank.sim.scenario.GroupRef;
+import wavetank.sim.model.GroupRef;
 
 /**
  * Explains which groups have a quorum, which peers can reach each other, and which servers must return to restore a

@@ -6,8 +6,8 @@ import wavetank.core.raft.RaftTimings;
 import wavetank.core.raft.RaftView;
 import wavetank.core.server.ServerInspector;
 import wavetank.sim.cluster.SimServer;
-import wavetank.sim.scenario.GroupRef;
-import wavetank.sim.scenario.text.DurationFormat;
+import wavetank.sim.model.GroupRef;
+import wavetank.sim.model.text.DurationFormat;
 
 /**
  * Describes what clients observe while a Raft group has no quorum. The group's remaining replicas still respond to info

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import wavetank.sim.scenario.text.Numbers;
+import wavetank.sim.model.text.Numbers;
 
 /** Explains one event loop step, or an invariant violation, by replaying the run with a {@link CauseLog}. */
 final class StepExplainer {

@@ -10,8 +10,8 @@ import wavetank.core.kernel.Micros;
 import wavetank.sim.cluster.SimServer;
 import wavetank.sim.cluster.host.ServerState;
 import wavetank.sim.export.HtmlReportExporter.Leader;
+import wavetank.sim.model.GroupRef;
 import wavetank.sim.run.ScenarioRun;
-import wavetank.sim.scenario.GroupRef;
 
 /**
  * The leader history of each Raft group in a finished run, keyed by display name. Times are in µs since the start of

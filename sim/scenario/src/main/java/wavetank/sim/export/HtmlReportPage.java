@@ -13,12 +13,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import wavetank.sim.cluster.SimServer;
 import wavetank.sim.export.HtmlReportExporter.LoggedEvent;
+import wavetank.sim.model.Scenario;
+import wavetank.sim.model.text.DurationFormat;
+import wavetank.sim.model.text.Numbers;
+import wavetank.sim.model.text.ShellWords;
 import wavetank.sim.run.ScenarioRun;
 import wavetank.sim.run.output.RunResult;
-import wavetank.sim.scenario.Scenario;
-import wavetank.sim.scenario.text.DurationFormat;
-import wavetank.sim.scenario.text.Numbers;
-import wavetank.sim.scenario.text.ShellWords;
 
 /** Renders a finished run as a self-contained HTML page. */
 final class HtmlReportPage {

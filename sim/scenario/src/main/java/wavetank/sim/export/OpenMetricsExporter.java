@@ -24,10 +24,10 @@ import wavetank.core.stream.StreamNode;
 import wavetank.core.stream.store.StreamStore;
 import wavetank.sim.cluster.ClusterObserver;
 import wavetank.sim.cluster.SimServer;
+import wavetank.sim.model.GroupRef;
 import wavetank.sim.run.ScenarioRun;
 import wavetank.sim.run.output.NoOpOutput;
 import wavetank.sim.run.output.RunResult;
-import wavetank.sim.scenario.GroupRef;
 
 /**
  * Exports a run as OpenMetrics text, as if Prometheus had scraped every server once per virtual second. Timestamps use

@@ -16,10 +16,10 @@ import wavetank.core.raft.Role;
 import wavetank.sim.cluster.ClusterObserver;
 import wavetank.sim.cluster.SimServer;
 import wavetank.sim.cluster.host.ServerState;
+import wavetank.sim.model.GroupRef;
 import wavetank.sim.run.ScenarioRun;
 import wavetank.sim.run.output.NoOpOutput;
 import wavetank.sim.run.output.RunResult;
-import wavetank.sim.scenario.GroupRef;
 
 /**
  * Exports a run as a trace for https://ui.perfetto.dev.

@@ -9,8 +9,8 @@ import wavetank.core.kernel.Micros;
 import wavetank.sim.cluster.host.ServerState;
 import wavetank.sim.export.HtmlReportExporter.FaultPeriod;
 import wavetank.sim.export.HtmlReportExporter.Leader;
-import wavetank.sim.scenario.text.DurationFormat;
-import wavetank.sim.scenario.text.Numbers;
+import wavetank.sim.model.text.DurationFormat;
+import wavetank.sim.model.text.Numbers;
 
 /** An SVG chart of horizontal tracks that share one time axis. */
 final class TimelineChart {

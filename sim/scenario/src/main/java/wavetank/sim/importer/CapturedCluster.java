@@ -6,7 +6,7 @@ import java.util.Optional;
 import wavetank.core.api.AccountLimits;
 import wavetank.core.api.consumer.ConsumerConfig;
 import wavetank.core.api.stream.StreamConfig;
-import wavetank.sim.scenario.topology.ServerConfig;
+import wavetank.sim.model.topology.ServerConfig;
 
 /**
  * The state of a real cluster, reconstructed from the most recent monitoring data captured from it.

@@ -29,8 +29,8 @@ import wavetank.core.kernel.Micros;
 import wavetank.sim.importer.CapturedCluster.ConfigOrigin;
 import wavetank.sim.importer.CapturedCluster.Server;
 import wavetank.sim.importer.CapturedResponses.ServerReport;
-import wavetank.sim.scenario.topology.ServerConfig;
-import wavetank.sim.scenario.topology.Topology;
+import wavetank.sim.model.topology.ServerConfig;
+import wavetank.sim.model.topology.Topology;
 
 /** Reconstructs a cluster from what each server reported about itself and its peers. */
 final class ClusterReconstructor {

@@ -13,7 +13,7 @@ import wavetank.core.api.stream.StreamConfigBuilder;
 import wavetank.core.api.stream.StreamSource;
 import wavetank.core.api.subject.SubjectTransform;
 import wavetank.sim.importer.CapturedCluster.LinkLatency;
-import wavetank.sim.scenario.topology.ServerConfig;
+import wavetank.sim.model.topology.ServerConfig;
 
 /** Applies a {@link NameMapper} to every name in a captured cluster. */
 final class ClusterRenamer {

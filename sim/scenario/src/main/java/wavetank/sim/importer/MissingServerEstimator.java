@@ -12,8 +12,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import wavetank.sim.importer.CapturedCluster.ConfigOrigin;
 import wavetank.sim.importer.CapturedCluster.Server;
-import wavetank.sim.scenario.topology.ServerConfig;
-import wavetank.sim.scenario.topology.Topology;
+import wavetank.sim.model.topology.ServerConfig;
+import wavetank.sim.model.topology.Topology;
 
 /** Estimates the configuration of a server that is known only by name, from the other servers of its cluster. */
 final class MissingServerEstimator {

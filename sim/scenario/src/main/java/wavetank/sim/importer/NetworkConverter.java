@@ -5,10 +5,10 @@ import java.util.List;
 import wavetank.core.kernel.Micros;
 import wavetank.sim.importer.CapturedCluster.LinkLatency;
 import wavetank.sim.importer.CapturedCluster.Server;
-import wavetank.sim.scenario.topology.LatencySpec;
-import wavetank.sim.scenario.topology.LinkRule;
-import wavetank.sim.scenario.topology.NetworkSpec;
-import wavetank.sim.scenario.topology.NetworkSpec.PairRule;
+import wavetank.sim.model.topology.LatencySpec;
+import wavetank.sim.model.topology.LinkRule;
+import wavetank.sim.model.topology.NetworkSpec;
+import wavetank.sim.model.topology.NetworkSpec.PairRule;
 
 /**
  * Converts measured latencies into network rules: one for routes, one for gateways, and per-pair rules for outliers.

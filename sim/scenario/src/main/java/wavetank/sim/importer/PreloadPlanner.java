@@ -5,8 +5,8 @@ import java.util.Locale;
 import java.util.Optional;
 import wavetank.core.api.stream.Storage;
 import wavetank.core.api.stream.StreamConfig;
-import wavetank.sim.scenario.StreamSpec;
-import wavetank.sim.scenario.text.SizeFormat;
+import wavetank.sim.model.StreamSpec;
+import wavetank.sim.model.text.SizeFormat;
 
 /**
  * Chooses the number and size of the messages preloaded into each stream of an imported scenario. The captured byte

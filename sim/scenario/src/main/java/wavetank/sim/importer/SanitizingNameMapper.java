@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import wavetank.sim.scenario.topology.AccountSpec;
+import wavetank.sim.model.topology.AccountSpec;
 
 /** Keeps real names and changes only those that are invalid or ambiguous in a scenario. */
 final class SanitizingNameMapper implements NameMapper {

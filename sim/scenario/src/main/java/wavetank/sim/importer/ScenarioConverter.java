@@ -13,14 +13,14 @@ import java.util.TreeSet;
 import wavetank.core.kernel.Micros;
 import wavetank.sim.importer.CapturedCluster.ConfigOrigin;
 import wavetank.sim.importer.CapturedCluster.Server;
-import wavetank.sim.scenario.Scenario;
-import wavetank.sim.scenario.ScenarioBuilder;
-import wavetank.sim.scenario.StreamSpec;
+import wavetank.sim.model.Scenario;
+import wavetank.sim.model.ScenarioBuilder;
+import wavetank.sim.model.StreamSpec;
+import wavetank.sim.model.topology.AccountSpec;
+import wavetank.sim.model.topology.ServerConfig;
+import wavetank.sim.model.topology.ServerProfile;
+import wavetank.sim.model.topology.Topology;
 import wavetank.sim.scenario.phrase.TopologySpecParser;
-import wavetank.sim.scenario.topology.AccountSpec;
-import wavetank.sim.scenario.topology.ServerConfig;
-import wavetank.sim.scenario.topology.ServerProfile;
-import wavetank.sim.scenario.topology.Topology;
 
 /** Converts a captured cluster into a scenario. */
 final class ScenarioConverter {

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import wavetank.core.api.common.ApiTime;
-import wavetank.sim.scenario.Scenario;
-import wavetank.sim.scenario.ScenarioException;
+import wavetank.sim.model.Scenario;
+import wavetank.sim.model.ScenarioException;
 import wavetank.sim.scenario.file.ScenarioReader;
 import wavetank.sim.scenario.file.ScenarioWriter;
 

@@ -3,7 +3,7 @@ package wavetank.sim.importer;
 import java.util.List;
 import wavetank.core.api.stream.Storage;
 import wavetank.sim.importer.CapturedCluster.Server;
-import wavetank.sim.scenario.StreamSpec;
+import wavetank.sim.model.StreamSpec;
 
 /**
  * Lowers storage limits so that each simulated server has as much free space as the real one, although the simulated

@@ -15,9 +15,9 @@ import wavetank.core.api.stream.StreamConfig;
 import wavetank.core.api.stream.StreamConfigBuilder;
 import wavetank.core.api.stream.StreamSource;
 import wavetank.core.api.subject.Subjects;
-import wavetank.sim.scenario.ConsumerSpec;
-import wavetank.sim.scenario.SourceLocation;
-import wavetank.sim.scenario.StreamSpec;
+import wavetank.sim.model.ConsumerSpec;
+import wavetank.sim.model.SourceLocation;
+import wavetank.sim.model.StreamSpec;
 
 /**
  * Converts captured streams and consumers into scenario specs, and adds an import note for each unsupported setting.

@@ -23,7 +23,7 @@ import wavetank.core.api.stream.StreamConfig;
 import wavetank.sim.importer.CapturedCluster.PublishRate;
 import wavetank.sim.importer.CapturedResponses.SeparatelyCapturedStream;
 import wavetank.sim.importer.CapturedResponses.ServerReport;
-import wavetank.sim.scenario.topology.AccountSpec;
+import wavetank.sim.model.topology.AccountSpec;
 
 /**
  * Reconstructs each stream from the reports of all its replicas. The stream's configuration and state come from the

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeSet;
 import wavetank.sim.importer.CapturedCluster.Server;
-import wavetank.sim.scenario.topology.ServerConfig;
+import wavetank.sim.model.topology.ServerConfig;
 
 /**
  * Drops server options that existing streams violate. Such options were set after the streams were created, and would

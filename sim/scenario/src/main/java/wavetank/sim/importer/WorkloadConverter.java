@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.OptionalLong;
 import wavetank.core.kernel.Micros;
 import wavetank.sim.importer.CapturedCluster.PublishRate;
-import wavetank.sim.scenario.Rate;
-import wavetank.sim.scenario.StreamSpec;
-import wavetank.sim.scenario.WorkloadSpec;
+import wavetank.sim.model.Rate;
+import wavetank.sim.model.StreamSpec;
+import wavetank.sim.model.WorkloadSpec;
 
 /**
  * Derives workloads for the busiest streams: publishers at the real rates, and clients for the active pull consumers.

@@ -12,11 +12,11 @@ import wavetank.sim.cluster.SimCluster;
 import wavetank.sim.cluster.SimServer;
 import wavetank.sim.explain.ElectionRecorder;
 import wavetank.sim.explain.ExplainContext;
+import wavetank.sim.harness.context.RunContext;
+import wavetank.sim.harness.fault.FaultDescriptions;
+import wavetank.sim.model.GroupRef;
 import wavetank.sim.run.command.CommandResult;
 import wavetank.sim.run.command.CommandRunner;
-import wavetank.sim.run.context.RunContext;
-import wavetank.sim.run.fault.FaultDescriptions;
-import wavetank.sim.scenario.GroupRef;
 
 /** Exposes a run to the {@code explain} commands. */
 final class RunExplainContext implements ExplainContext.Fork {

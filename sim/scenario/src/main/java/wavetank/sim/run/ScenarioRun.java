@@ -17,47 +17,48 @@ import wavetank.sim.explain.ElectionRecorder;
 import wavetank.sim.explain.ExplainContext;
 import wavetank.sim.explain.Explainer;
 import wavetank.sim.explain.Explanation;
+import wavetank.sim.harness.ClusterSetup;
+import wavetank.sim.harness.ConditionEvaluator;
+import wavetank.sim.harness.context.ClusterEventLogger;
+import wavetank.sim.harness.context.ClusterInspector;
+import wavetank.sim.harness.context.ClusterSpecFactory;
+import wavetank.sim.harness.context.RunContext;
+import wavetank.sim.harness.context.SelectorResolver;
+import wavetank.sim.harness.fault.FaultDescriptions;
+import wavetank.sim.harness.fault.FaultInjector;
+import wavetank.sim.harness.fault.FaultScheduler;
+import wavetank.sim.harness.fault.LinkConfigurer;
+import wavetank.sim.harness.invariant.Anomaly;
+import wavetank.sim.harness.invariant.ConvergenceCheck;
+import wavetank.sim.harness.invariant.ProgressCheck;
+import wavetank.sim.harness.invariant.ViolationException;
+import wavetank.sim.harness.invariant.ViolationPolicy;
+import wavetank.sim.harness.workload.WorkloadManager;
+import wavetank.sim.model.Action;
+import wavetank.sim.model.DeclaredExpectation;
+import wavetank.sim.model.GroupRef;
+import wavetank.sim.model.NatsCommandLine;
+import wavetank.sim.model.Scenario;
+import wavetank.sim.model.ScenarioException;
+import wavetank.sim.model.SourceLocation;
+import wavetank.sim.model.TextTemplate;
+import wavetank.sim.model.TimelineEntry;
+import wavetank.sim.model.Trigger;
+import wavetank.sim.model.text.DurationFormat;
+import wavetank.sim.model.text.ShellWords;
 import wavetank.sim.natscli.client.ProgramRunner;
 import wavetank.sim.natscli.format.CliStyle;
 import wavetank.sim.natscli.prompt.Prompter;
 import wavetank.sim.run.command.CommandResult;
 import wavetank.sim.run.command.CommandRunner;
-import wavetank.sim.run.context.ClusterInspector;
-import wavetank.sim.run.context.ClusterSpecFactory;
-import wavetank.sim.run.context.RunContext;
-import wavetank.sim.run.context.SelectorResolver;
-import wavetank.sim.run.expect.ConditionEvaluator;
 import wavetank.sim.run.expect.ExpectationEvaluator;
 import wavetank.sim.run.expect.PubAckRecorder;
-import wavetank.sim.run.fault.FaultDescriptions;
-import wavetank.sim.run.fault.FaultInjector;
-import wavetank.sim.run.fault.FaultScheduler;
-import wavetank.sim.run.fault.LinkConfigurer;
-import wavetank.sim.run.invariant.ConvergenceCheck;
-import wavetank.sim.run.invariant.ProgressCheck;
-import wavetank.sim.run.invariant.ViolationException;
-import wavetank.sim.run.invariant.ViolationPolicy;
 import wavetank.sim.run.nemesis.NemesisDriver;
-import wavetank.sim.run.output.Anomaly;
-import wavetank.sim.run.output.ClusterEventLogger;
 import wavetank.sim.run.output.NoOpOutput;
 import wavetank.sim.run.output.RunOutput;
 import wavetank.sim.run.output.RunResult;
 import wavetank.sim.run.output.ViolationReport;
-import wavetank.sim.run.workload.WorkloadManager;
-import wavetank.sim.scenario.Action;
-import wavetank.sim.scenario.DeclaredExpectation;
-import wavetank.sim.scenario.GroupRef;
-import wavetank.sim.scenario.NatsCommandLine;
-import wavetank.sim.scenario.Scenario;
-import wavetank.sim.scenario.ScenarioException;
-import wavetank.sim.scenario.SourceLocation;
-import wavetank.sim.scenario.TextTemplate;
-import wavetank.sim.scenario.TimelineEntry;
-import wavetank.sim.scenario.Trigger;
 import wavetank.sim.scenario.file.ActionLineParser;
-import wavetank.sim.scenario.text.DurationFormat;
-import wavetank.sim.scenario.text.ShellWords;
 import wavetank.sim.trace.CompositeObserver;
 import wavetank.sim.trace.TraceWriter;
 
@@ -400,14 +401,24 @@ public final class ScenarioRun {
      * @throws ScenarioException if the line is invalid or its action is not supported
      */
     public ActionLineParser.ParsedEntry parseLine(String source, int lineNumber, String line) {
-        ActionLineParser.ParsedEntry parsed = ActionLineParser.parse(
-                source,
-                lineNumber,
-                line,
-                scenarioWithInteractiveEntries(),
-                context.inspector().knownAssets());
+        ActionLineParser.ParsedEntry parsed =
+                ActionLineParser.parse(source, lineNumber, line, scenarioWithInteractiveEntries(), knownAssets());
         TimelineExecutor.requireSupported(source, List.of(parsed.entry()));
         return parsed;
+    }
+
+    /** Returns the stream and consumer names that an interactively entered action can refer to. */
+    private ActionLineParser.KnownAssets knownAssets() {
+        List<String> streams = new ArrayList<>();
+        List<String> consumers = new ArrayList<>();
+        for (GroupRef group : context.inspector().allGroups()) {
+            if (group instanceof GroupRef.Stream stream) {
+                streams.add(stream.name());
+            } else if (group instanceof GroupRef.Consumer consumer) {
+                consumers.add(consumer.text());
+            }
+        }
+        return new ActionLineParser.KnownAssets(streams, consumers);
     }
 
     /** Returns the scenario with the interactive entries appended to its timeline. */

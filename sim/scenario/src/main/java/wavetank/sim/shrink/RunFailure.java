@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import wavetank.sim.check.Invariant;
+import wavetank.sim.model.Scenario;
+import wavetank.sim.model.TimelineEntry;
 import wavetank.sim.natscli.format.CliStyle;
 import wavetank.sim.run.ScenarioRun;
 import wavetank.sim.run.output.NoOpOutput;
 import wavetank.sim.run.output.RunResult;
 import wavetank.sim.run.output.ViolationReport;
-import wavetank.sim.scenario.Scenario;
-import wavetank.sim.scenario.TimelineEntry;
 
 /**
  * The way in which a run fails. The descriptions contain no times or server names, so that the failures of different

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import wavetank.core.kernel.Micros;
-import wavetank.sim.scenario.text.DurationFormat;
-import wavetank.sim.scenario.text.SyntaxException;
+import wavetank.sim.model.text.DurationFormat;
+import wavetank.sim.model.text.SyntaxException;
 
 /** Proposes smaller or rounder replacements for the numbers and durations in a scenario. */
 final class ScalarSimplifier {

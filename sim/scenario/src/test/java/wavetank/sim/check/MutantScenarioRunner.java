@@ -3,11 +3,11 @@ package wavetank.sim.check;
 import java.util.Arrays;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
+import wavetank.sim.model.Scenario;
 import wavetank.sim.natscli.format.CliStyle;
 import wavetank.sim.run.ScenarioRun;
 import wavetank.sim.run.output.NoOpOutput;
 import wavetank.sim.run.output.RunResult;
-import wavetank.sim.scenario.Scenario;
 import wavetank.sim.scenario.file.ScenarioReader;
 
 /**

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import wavetank.sim.model.Scenario;
 import wavetank.sim.natscli.format.CliStyle;
 import wavetank.sim.run.ScenarioRun;
 import wavetank.sim.run.output.NoOpOutput;
-import wavetank.sim.scenario.Scenario;
 import wavetank.sim.scenario.file.ScenarioReader;
 
 class ExplainerTest {
@@ -213,7 +213,7 @@ class ExplainerTest {
                 .contains("drop 0 ephemeral consumers, move 1 durable")
                 .contains("warning: n2 is online")
                 .endsWith("This was a dry run; the cluster is unchanged.\n");
-        assertThat(run.inspector().hasReplicas(new wavetank.sim.scenario.GroupRef.Stream("WIDE"), 5))
+        assertThat(run.inspector().hasReplicas(new wavetank.sim.model.GroupRef.Stream("WIDE"), 5))
                 .isTrue();
         assertThat(explain("peer-remove", "stream", "WIDE", "n5").text())
                 .contains("(10075), but the peer would still be removed", "WIDE (R5) continues with 4 peers");

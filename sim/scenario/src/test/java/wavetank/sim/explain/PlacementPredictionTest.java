@@ -18,11 +18,11 @@ import wavetank.core.meta.ConsumerAssignment;
 import wavetank.core.meta.MetaState;
 import wavetank.core.meta.StreamAssignment;
 import wavetank.core.raft.RaftView;
+import wavetank.sim.model.GroupRef;
+import wavetank.sim.model.Scenario;
 import wavetank.sim.natscli.format.CliStyle;
 import wavetank.sim.run.ScenarioRun;
 import wavetank.sim.run.output.NoOpOutput;
-import wavetank.sim.scenario.GroupRef;
-import wavetank.sim.scenario.Scenario;
 import wavetank.sim.scenario.file.ScenarioReader;
 
 /**

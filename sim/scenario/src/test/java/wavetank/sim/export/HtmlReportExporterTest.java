@@ -15,9 +15,9 @@ import org.junit.jupiter.api.Test;
 import org.w3c.dom.Document;
 import org.w3c.dom.NodeList;
 import org.xml.sax.InputSource;
+import wavetank.sim.model.Scenario;
 import wavetank.sim.natscli.format.CliStyle;
 import wavetank.sim.run.ScenarioRun;
-import wavetank.sim.scenario.Scenario;
 import wavetank.sim.scenario.file.ScenarioReader;
 
 final class HtmlReportExporterTest {

@@ -11,13 +11,13 @@ import java.util.stream.Collectors;
 import org.assertj.core.data.Offset;
 import org.junit.jupiter.api.Test;
 import wavetank.core.api.common.Placement;
-import wavetank.sim.scenario.Rate;
-import wavetank.sim.scenario.Scenario;
-import wavetank.sim.scenario.StreamSpec;
-import wavetank.sim.scenario.WorkloadSpec;
+import wavetank.sim.model.Rate;
+import wavetank.sim.model.Scenario;
+import wavetank.sim.model.StreamSpec;
+import wavetank.sim.model.WorkloadSpec;
+import wavetank.sim.model.topology.NetworkSpec;
+import wavetank.sim.model.topology.Topology;
 import wavetank.sim.scenario.file.ScenarioReader;
-import wavetank.sim.scenario.topology.NetworkSpec;
-import wavetank.sim.scenario.topology.Topology;
 
 /** Checks that an imported scenario reflects the captured cluster. */
 final class ScenarioImporterTest {

@@ -8,11 +8,11 @@ import java.util.function.BooleanSupplier;
 import wavetank.core.api.common.Headers;
 import wavetank.core.api.common.Payload;
 import wavetank.sim.cluster.SimServer;
+import wavetank.sim.model.GroupRef;
 import wavetank.sim.natscli.client.CliConnection;
 import wavetank.sim.natscli.format.CliStyle;
 import wavetank.sim.run.command.CommandResult;
 import wavetank.sim.run.command.SimConnection;
-import wavetank.sim.scenario.GroupRef;
 import wavetank.sim.scenario.file.ScenarioReader;
 
 /** A cluster that is set up from a scenario and then driven directly by a test. */

@@ -7,10 +7,10 @@ import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import wavetank.sim.model.Scenario;
+import wavetank.sim.model.ScenarioException;
 import wavetank.sim.natscli.format.CliStyle;
 import wavetank.sim.run.output.RunResult;
-import wavetank.sim.scenario.Scenario;
-import wavetank.sim.scenario.ScenarioException;
 import wavetank.sim.scenario.file.ScenarioReader;
 
 /**

@@ -17,10 +17,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import wavetank.sim.model.Scenario;
+import wavetank.sim.model.ScenarioException;
 import wavetank.sim.natscli.format.CliStyle;
 import wavetank.sim.run.output.TextOutput;
-import wavetank.sim.scenario.Scenario;
-import wavetank.sim.scenario.ScenarioException;
 import wavetank.sim.scenario.file.ScenarioReader;
 
 /** Checks that skipping the heartbeats of quiesced groups changes nothing in the output, including the step count. */

@@ -2,7 +2,7 @@ package wavetank.sim.run;
 
 import java.util.ArrayList;
 import java.util.List;
-import wavetank.sim.run.output.Anomaly;
+import wavetank.sim.harness.invariant.Anomaly;
 import wavetank.sim.run.output.RunOutput;
 import wavetank.sim.run.output.RunResult;
 import wavetank.sim.run.output.ViolationReport;

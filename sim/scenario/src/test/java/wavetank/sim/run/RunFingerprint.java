@@ -5,9 +5,9 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.OptionalLong;
+import wavetank.sim.model.Scenario;
 import wavetank.sim.natscli.format.CliStyle;
 import wavetank.sim.run.output.TextOutput;
-import wavetank.sim.scenario.Scenario;
 
 /** The complete output of a run and a digest of its trace. */
 record RunFingerprint(String output, String traceDigest) {

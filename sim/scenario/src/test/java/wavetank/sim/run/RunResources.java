@@ -5,7 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import wavetank.sim.scenario.Scenario;
+import wavetank.sim.model.Scenario;
 import wavetank.sim.scenario.file.ScenarioReader;
 import wavetank.sim.testdata.GoldenFiles;
 

@@ -12,9 +12,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import wavetank.sim.model.Scenario;
 import wavetank.sim.natscli.format.CliStyle;
 import wavetank.sim.run.output.RunResult;
-import wavetank.sim.scenario.Scenario;
 
 /** Checks that every scenario in the {@code scenarios} directory passes and is listed in its index. */
 final class ScenarioLibraryTest {

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import wavetank.sim.scenario.ScenarioException;
+import wavetank.sim.model.ScenarioException;
 
 /** Tests the {@code unprocessed} key, which sets a consumer's initial position. */
 final class UnprocessedMessagesSetupTest {

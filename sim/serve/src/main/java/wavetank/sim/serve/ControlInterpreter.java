@@ -4,9 +4,9 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import wavetank.sim.cluster.SimCluster;
 import wavetank.sim.cluster.SimServer;
+import wavetank.sim.model.ScenarioException;
+import wavetank.sim.model.text.DurationFormat;
 import wavetank.sim.run.ScenarioRun;
-import wavetank.sim.scenario.ScenarioException;
-import wavetank.sim.scenario.text.DurationFormat;
 
 /**
  * Executes control commands for a cluster that runs under {@code wavetank serve}: scenario actions, {@code status} and

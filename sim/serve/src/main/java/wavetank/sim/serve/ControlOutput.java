@@ -2,9 +2,9 @@ package wavetank.sim.serve;
 
 import java.util.ArrayList;
 import java.util.List;
+import wavetank.sim.model.text.DurationFormat;
 import wavetank.sim.run.output.NoOpOutput;
 import wavetank.sim.run.output.RunResult;
-import wavetank.sim.scenario.text.DurationFormat;
 
 /** Collects the output of control commands for their responses. Other cluster events are ignored. */
 final class ControlOutput extends NoOpOutput {

@@ -11,11 +11,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import wavetank.sim.model.Scenario;
+import wavetank.sim.model.topology.Topology;
 import wavetank.sim.natscli.format.CliStyle;
 import wavetank.sim.run.ScenarioRun;
-import wavetank.sim.scenario.Scenario;
 import wavetank.sim.scenario.phrase.TopologySpecParser;
-import wavetank.sim.scenario.topology.Topology;
 import wavetank.sim.wire.ClientOperationParser;
 
 /**

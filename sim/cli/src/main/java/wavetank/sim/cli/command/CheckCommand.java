@@ -10,7 +10,7 @@ import wavetank.sim.cli.support.CliConsole;
 import wavetank.sim.cli.support.ExitCodes;
 import wavetank.sim.cli.support.ScenarioFiles;
 import wavetank.sim.cli.support.UsageException;
-import wavetank.sim.scenario.ScenarioException;
+import wavetank.sim.model.ScenarioException;
 
 /** The {@code check} command, which validates scenario files without running them. */
 @Command(description = "Validate scenario files without running them.")

@@ -7,13 +7,13 @@ import wavetank.core.kernel.Micros;
 import wavetank.sim.cli.support.CliConsole;
 import wavetank.sim.cli.support.ScenarioFiles;
 import wavetank.sim.cli.support.UsageException;
+import wavetank.sim.model.Scenario;
+import wavetank.sim.model.ScenarioBuilder;
+import wavetank.sim.model.topology.ClusterDefinition;
 import wavetank.sim.natscli.format.CliStyle;
 import wavetank.sim.run.ScenarioRun;
 import wavetank.sim.run.output.RunOutput;
-import wavetank.sim.scenario.Scenario;
-import wavetank.sim.scenario.ScenarioBuilder;
 import wavetank.sim.scenario.file.TopologyWriter;
-import wavetank.sim.scenario.topology.ClusterDefinition;
 
 /** Options that select the cluster to simulate, shared by several commands. */
 final class ClusterOptions {

@@ -7,10 +7,10 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.Option;
 import wavetank.sim.cli.support.CliConsole;
 import wavetank.sim.cli.support.UsageException;
+import wavetank.sim.model.text.SyntaxException;
+import wavetank.sim.model.topology.ClusterDefinition;
 import wavetank.sim.scenario.conf.ClusterConfReader;
 import wavetank.sim.scenario.conf.ConfEnvironment;
-import wavetank.sim.scenario.text.SyntaxException;
-import wavetank.sim.scenario.topology.ClusterDefinition;
 
 /**
  * The {@code --config} option, which takes the servers from nats-server configuration files. Shared by several

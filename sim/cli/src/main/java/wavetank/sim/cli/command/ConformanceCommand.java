@@ -17,7 +17,7 @@ import wavetank.sim.conformance.ComparisonTable;
 import wavetank.sim.conformance.Quantiles;
 import wavetank.sim.conformance.TimingComparison;
 import wavetank.sim.conformance.TimingMeasurement;
-import wavetank.sim.scenario.text.SpellingSuggester;
+import wavetank.sim.model.text.SpellingSuggester;
 
 /** The {@code conformance} command, which compares simulated timings with those of a real cluster. */
 @Command(

@@ -19,9 +19,9 @@ import wavetank.sim.cli.support.CliConsole;
 import wavetank.sim.cli.support.ExitCodes;
 import wavetank.sim.cli.support.ScenarioFiles;
 import wavetank.sim.cli.support.UsageException;
+import wavetank.sim.model.Scenario;
 import wavetank.sim.natscli.format.CliStyle;
 import wavetank.sim.run.output.NoOpOutput;
-import wavetank.sim.scenario.Scenario;
 
 /** The {@code determinism} command, which runs scenarios in two differently configured JVMs and compares the traces. */
 @Command(

@@ -14,10 +14,10 @@ import wavetank.sim.cli.support.ExitCodes;
 import wavetank.sim.cli.support.UsageException;
 import wavetank.sim.explain.Explanation;
 import wavetank.sim.explain.InvalidQuestionException;
+import wavetank.sim.model.Scenario;
 import wavetank.sim.natscli.format.CliStyle;
 import wavetank.sim.run.ScenarioRun;
 import wavetank.sim.run.output.NoOpOutput;
-import wavetank.sim.scenario.Scenario;
 
 /** The {@code explain} command, which reports the reasons behind placements, elections, lag and quorum. */
 @Command(

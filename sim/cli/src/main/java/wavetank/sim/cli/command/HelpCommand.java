@@ -12,7 +12,7 @@ import picocli.CommandLine.Spec;
 import wavetank.sim.cli.support.CliConsole;
 import wavetank.sim.cli.support.ExitCodes;
 import wavetank.sim.cli.support.UsageException;
-import wavetank.sim.scenario.text.SpellingSuggester;
+import wavetank.sim.model.text.SpellingSuggester;
 
 /** The {@code help} command. */
 @Command(description = "Show help for a command or for the exit statuses.")

@@ -13,6 +13,9 @@ import wavetank.sim.cli.support.CliConsole;
 import wavetank.sim.cli.support.ExitCodes;
 import wavetank.sim.cli.support.LazyTerminalPrompter;
 import wavetank.sim.cli.support.SubprocessRunner;
+import wavetank.sim.model.Scenario;
+import wavetank.sim.model.SettleSpec;
+import wavetank.sim.model.topology.AccountSpec;
 import wavetank.sim.natscli.NatsCli;
 import wavetank.sim.natscli.client.CliEnvironment;
 import wavetank.sim.natscli.client.CommandIo;
@@ -21,9 +24,6 @@ import wavetank.sim.natscli.prompt.Prompter;
 import wavetank.sim.run.ScenarioRun;
 import wavetank.sim.run.command.SimDialer;
 import wavetank.sim.run.output.NoOpOutput;
-import wavetank.sim.scenario.Scenario;
-import wavetank.sim.scenario.SettleSpec;
-import wavetank.sim.scenario.topology.AccountSpec;
 
 /** The {@code nats} command, which runs one {@code nats} CLI command against a simulated cluster. */
 @Command(
@@ -84,7 +84,7 @@ public final class NatsCommand implements Callable<Integer> {
         Scenario scenario = clusterOptions.loadScenario(file, console);
         long runSeed = ClusterOptions.resolveSeed(seed, console, scenario);
         ScenarioRun run = runUntil(scenario, runSeed, outputStyle, OptionValues.parseTime(at));
-        SimDialer dialer = new SimDialer(run.cluster(), () -> SimDialer.firstReachable(run.cluster()));
+        SimDialer dialer = new SimDialer(run.cluster(), () -> run.cluster().firstReachable());
         AccountSpec.User credentials = scenario.defaultCredentials();
         CliEnvironment environment = CliEnvironment.of(outputStyle, scenario.zone(), console.environment(), dialer)
                 .withDefaultUser(credentials.user(), credentials.password())

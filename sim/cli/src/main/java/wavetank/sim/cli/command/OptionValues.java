@@ -6,14 +6,14 @@ import java.util.Optional;
 import wavetank.core.kernel.Micros;
 import wavetank.sim.cli.support.CliConsole;
 import wavetank.sim.cli.support.UsageException;
+import wavetank.sim.model.Seeds;
+import wavetank.sim.model.text.DurationFormat;
+import wavetank.sim.model.text.SpellingSuggester;
+import wavetank.sim.model.text.SyntaxException;
+import wavetank.sim.model.topology.Topology;
 import wavetank.sim.natscli.format.CliStyle;
-import wavetank.sim.scenario.Seeds;
 import wavetank.sim.scenario.phrase.SeedRangeParser;
 import wavetank.sim.scenario.phrase.TopologySpecParser;
-import wavetank.sim.scenario.text.DurationFormat;
-import wavetank.sim.scenario.text.SpellingSuggester;
-import wavetank.sim.scenario.text.SyntaxException;
-import wavetank.sim.scenario.topology.Topology;
 
 /**
  * Parsing of option values, with environment variables as fallbacks. An empty string means that the option was not

@@ -16,7 +16,7 @@ import wavetank.sim.cli.support.OutputPaths;
 import wavetank.sim.cli.support.ScenarioFiles;
 import wavetank.sim.cli.support.TextFileWriter;
 import wavetank.sim.cli.support.UsageException;
-import wavetank.sim.scenario.text.DurationFormat;
+import wavetank.sim.model.text.DurationFormat;
 import wavetank.sim.serve.SessionRecording;
 
 /** The {@code replay} command, which reruns a recording and compares the outcome with it. */

@@ -29,13 +29,13 @@ import wavetank.sim.cli.support.OutputPaths;
 import wavetank.sim.cli.support.ScenarioFiles;
 import wavetank.sim.cli.support.UsageException;
 import wavetank.sim.cli.support.Version;
+import wavetank.sim.model.Scenario;
+import wavetank.sim.model.Seeds;
 import wavetank.sim.natscli.format.CliStyle;
 import wavetank.sim.run.output.CompositeOutput;
 import wavetank.sim.run.output.RunOutput;
 import wavetank.sim.run.output.RunResult;
 import wavetank.sim.run.output.TextOutput;
-import wavetank.sim.scenario.Scenario;
-import wavetank.sim.scenario.Seeds;
 
 /** The {@code run} command, which runs scenario files. */
 @Command(description = "Run scenario files.", sortOptions = false)

@@ -13,8 +13,8 @@ import wavetank.sim.cli.output.SeedTally;
 import wavetank.sim.cli.support.CliConsole;
 import wavetank.sim.cli.support.ExitCodes;
 import wavetank.sim.cli.support.UsageException;
+import wavetank.sim.model.ScenarioException;
 import wavetank.sim.run.output.RunResult;
-import wavetank.sim.scenario.ScenarioException;
 
 /**
  * Executor for independent runs. Each run's output is buffered and printed in submission order, so it does not depend

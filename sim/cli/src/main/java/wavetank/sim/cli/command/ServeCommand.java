@@ -20,8 +20,8 @@ import wavetank.sim.cli.support.ExitCodes;
 import wavetank.sim.cli.support.OutputPaths;
 import wavetank.sim.cli.support.TextFileWriter;
 import wavetank.sim.cli.support.UsageException;
-import wavetank.sim.scenario.Scenario;
-import wavetank.sim.scenario.topology.Topology;
+import wavetank.sim.model.Scenario;
+import wavetank.sim.model.topology.Topology;
 import wavetank.sim.serve.ServedCluster;
 import wavetank.sim.serve.SessionRecording;
 

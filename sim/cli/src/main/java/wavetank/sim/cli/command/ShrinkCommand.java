@@ -16,9 +16,9 @@ import wavetank.sim.cli.support.ExitCodes;
 import wavetank.sim.cli.support.ScenarioFiles;
 import wavetank.sim.cli.support.TextFileWriter;
 import wavetank.sim.cli.support.UsageException;
-import wavetank.sim.scenario.Scenario;
-import wavetank.sim.scenario.Seeds;
-import wavetank.sim.scenario.text.ShellWords;
+import wavetank.sim.model.Scenario;
+import wavetank.sim.model.Seeds;
+import wavetank.sim.model.text.ShellWords;
 import wavetank.sim.shrink.RunFailure;
 import wavetank.sim.shrink.ScenarioShrinker;
 

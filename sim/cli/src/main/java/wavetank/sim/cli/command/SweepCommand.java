@@ -23,13 +23,13 @@ import wavetank.sim.cli.support.ExitCodes;
 import wavetank.sim.cli.support.ScenarioFiles;
 import wavetank.sim.cli.support.UsageException;
 import wavetank.sim.cli.support.Version;
+import wavetank.sim.model.Scenario;
 import wavetank.sim.natscli.format.CliStyle;
 import wavetank.sim.run.ScenarioRun;
 import wavetank.sim.run.output.NoOpOutput;
 import wavetank.sim.run.output.RunOutput;
 import wavetank.sim.run.output.RunResult;
 import wavetank.sim.run.output.TextOutput;
-import wavetank.sim.scenario.Scenario;
 
 /** The {@code sweep} command, which runs scenarios with many seeds in parallel. */
 @Command(

@@ -5,8 +5,8 @@ import picocli.CommandLine.Command;
 import wavetank.sim.cli.support.CliConsole;
 import wavetank.sim.cli.support.ExitCodes;
 import wavetank.sim.cli.support.Version;
+import wavetank.sim.model.topology.ServerProfile;
 import wavetank.sim.natscli.NatsCli;
-import wavetank.sim.scenario.topology.ServerProfile;
 
 /** The {@code version} command. */
 @Command(description = "Show the versions of wavetank and of the simulated software.")

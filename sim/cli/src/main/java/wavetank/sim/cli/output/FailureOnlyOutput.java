@@ -2,13 +2,13 @@ package wavetank.sim.cli.output;
 
 import java.util.function.Consumer;
 import wavetank.sim.cli.support.Version;
+import wavetank.sim.harness.invariant.Anomaly;
+import wavetank.sim.model.Scenario;
 import wavetank.sim.natscli.format.CliStyle;
-import wavetank.sim.run.output.Anomaly;
 import wavetank.sim.run.output.NoOpOutput;
 import wavetank.sim.run.output.RunResult;
 import wavetank.sim.run.output.TextOutput;
 import wavetank.sim.run.output.ViolationReport;
-import wavetank.sim.scenario.Scenario;
 
 /** Output that prints only violations, anomalies and unmet expectations. Used when many scenarios run together. */
 public final class FailureOnlyOutput extends NoOpOutput {

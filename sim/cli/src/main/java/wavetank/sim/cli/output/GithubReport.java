@@ -21,10 +21,10 @@ import wavetank.sim.cli.output.RunFindings.Kind;
 import wavetank.sim.cli.support.CliConsole;
 import wavetank.sim.cli.support.IoErrors;
 import wavetank.sim.cli.support.UsageException;
-import wavetank.sim.scenario.Scenario;
-import wavetank.sim.scenario.ScenarioException;
-import wavetank.sim.scenario.SourceLocation;
-import wavetank.sim.scenario.text.ShellWords;
+import wavetank.sim.model.Scenario;
+import wavetank.sim.model.ScenarioException;
+import wavetank.sim.model.SourceLocation;
+import wavetank.sim.model.text.ShellWords;
 
 /**
  * Reporter for GitHub Actions. It prints {@code ::error} annotations and appends a job summary to the file named by

@@ -6,11 +6,11 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import wavetank.sim.cli.output.GithubReport.Problem;
+import wavetank.sim.model.SourceLocation;
+import wavetank.sim.model.text.DurationFormat;
+import wavetank.sim.model.text.Numbers;
 import wavetank.sim.run.output.RunResult;
 import wavetank.sim.run.output.RunResult.Verdict;
-import wavetank.sim.scenario.SourceLocation;
-import wavetank.sim.scenario.text.DurationFormat;
-import wavetank.sim.scenario.text.Numbers;
 
 /**
  * The GitHub Actions job summary in Markdown: the failures found, followed by a table of all runs, truncated to

@@ -13,11 +13,11 @@ import javax.xml.stream.XMLStreamWriter;
 import wavetank.core.kernel.Micros;
 import wavetank.sim.cli.support.IoErrors;
 import wavetank.sim.cli.support.UsageException;
+import wavetank.sim.model.Scenario;
+import wavetank.sim.model.text.ShellWords;
 import wavetank.sim.run.output.RunResult;
 import wavetank.sim.run.output.RunResult.Outcome;
 import wavetank.sim.run.output.RunResult.Verdict;
-import wavetank.sim.scenario.Scenario;
-import wavetank.sim.scenario.text.ShellWords;
 
 /**
  * A JUnit XML report with one test suite per run, one test case per expectation, and one test case for the run itself.

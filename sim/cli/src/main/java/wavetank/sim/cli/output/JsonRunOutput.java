@@ -6,12 +6,12 @@ import java.util.function.Consumer;
 import tools.jackson.core.JsonGenerator;
 import wavetank.sim.cli.support.Version;
 import wavetank.sim.explain.Explanation;
+import wavetank.sim.harness.invariant.Anomaly;
+import wavetank.sim.model.Scenario;
 import wavetank.sim.natscli.format.CliStyle;
-import wavetank.sim.run.output.Anomaly;
 import wavetank.sim.run.output.RunOutput;
 import wavetank.sim.run.output.RunResult;
 import wavetank.sim.run.output.ViolationReport;
-import wavetank.sim.scenario.Scenario;
 
 /**
  * Run output as newline-delimited JSON. Within one schema version, fields may be added but never removed or changed.

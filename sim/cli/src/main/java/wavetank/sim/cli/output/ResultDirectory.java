@@ -15,13 +15,13 @@ import wavetank.sim.cli.support.Version;
 import wavetank.sim.export.HtmlReportExporter;
 import wavetank.sim.export.PerfettoExporter;
 import wavetank.sim.export.RunExporter;
+import wavetank.sim.model.Scenario;
 import wavetank.sim.natscli.format.CliStyle;
 import wavetank.sim.run.output.CompositeOutput;
 import wavetank.sim.run.output.NoOpOutput;
 import wavetank.sim.run.output.RunOutput;
 import wavetank.sim.run.output.RunResult;
 import wavetank.sim.run.output.TextOutput;
-import wavetank.sim.scenario.Scenario;
 
 /**
  * The directory {@code DIR/<scenario>-<seed>} with all artifacts of one run: {@code scenario.yaml}, {@code result.txt}

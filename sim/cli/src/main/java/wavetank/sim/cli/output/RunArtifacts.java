@@ -10,11 +10,11 @@ import wavetank.sim.cli.support.TextFileWriter;
 import wavetank.sim.export.HtmlReportExporter;
 import wavetank.sim.export.OpenMetricsExporter;
 import wavetank.sim.export.RunExporter;
+import wavetank.sim.model.Scenario;
 import wavetank.sim.run.ScenarioRun;
 import wavetank.sim.run.output.CompositeOutput;
 import wavetank.sim.run.output.RunOutput;
 import wavetank.sim.run.output.RunResult;
-import wavetank.sim.scenario.Scenario;
 
 /**
  * The output files requested with {@code --trace}, {@code --record}, {@code --html}, {@code --metrics} and

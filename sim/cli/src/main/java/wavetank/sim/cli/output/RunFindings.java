@@ -4,15 +4,15 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import wavetank.core.kernel.Micros;
-import wavetank.sim.run.output.Anomaly;
+import wavetank.sim.harness.invariant.Anomaly;
+import wavetank.sim.model.AllowedAnomaly;
+import wavetank.sim.model.Scenario;
+import wavetank.sim.model.SourceLocation;
+import wavetank.sim.model.text.DurationFormat;
+import wavetank.sim.model.text.Numbers;
 import wavetank.sim.run.output.NoOpOutput;
 import wavetank.sim.run.output.RunResult;
 import wavetank.sim.run.output.ViolationReport;
-import wavetank.sim.scenario.AllowedAnomaly;
-import wavetank.sim.scenario.Scenario;
-import wavetank.sim.scenario.SourceLocation;
-import wavetank.sim.scenario.text.DurationFormat;
-import wavetank.sim.scenario.text.Numbers;
 
 /** A run listener that collects the findings (failures) of one run, with their locations in the scenario file. */
 final class RunFindings extends NoOpOutput {

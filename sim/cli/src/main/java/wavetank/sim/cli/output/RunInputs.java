@@ -13,13 +13,13 @@ import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.json.JsonFactory;
 import wavetank.sim.cli.support.UsageException;
 import wavetank.sim.gocompat.JsonException;
+import wavetank.sim.model.Scenario;
+import wavetank.sim.model.text.DurationFormat;
+import wavetank.sim.model.text.ShellWords;
 import wavetank.sim.natscli.format.CliStyle;
 import wavetank.sim.run.ScenarioRun;
 import wavetank.sim.run.output.RunOutput;
-import wavetank.sim.scenario.Scenario;
 import wavetank.sim.scenario.file.ScenarioReader;
-import wavetank.sim.scenario.text.DurationFormat;
-import wavetank.sim.scenario.text.ShellWords;
 
 /**
  * The inputs of a run. A recording consists of these inputs as a header line, followed by the run's {@code --json}

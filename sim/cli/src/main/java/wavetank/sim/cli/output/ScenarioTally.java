@@ -2,10 +2,10 @@ package wavetank.sim.cli.output;
 
 import java.util.Locale;
 import wavetank.sim.cli.support.ExitCodes;
+import wavetank.sim.model.Scenario;
+import wavetank.sim.model.text.DurationFormat;
+import wavetank.sim.model.text.Numbers;
 import wavetank.sim.run.output.RunResult;
-import wavetank.sim.scenario.Scenario;
-import wavetank.sim.scenario.text.DurationFormat;
-import wavetank.sim.scenario.text.Numbers;
 
 /** The pass and fail counts of the scenarios in a directory. */
 public final class ScenarioTally {

@@ -5,8 +5,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import wavetank.sim.cli.support.ExitCodes;
+import wavetank.sim.model.SourceLocation;
 import wavetank.sim.run.output.RunResult;
-import wavetank.sim.scenario.SourceLocation;
 
 /** The aggregated results of one scenario over several seeds. */
 public final class SeedTally {

@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import wavetank.sim.check.Invariant;
+import wavetank.sim.model.Scenario;
+import wavetank.sim.model.text.Numbers;
 import wavetank.sim.run.output.RunResult;
-import wavetank.sim.scenario.Scenario;
-import wavetank.sim.scenario.text.Numbers;
 
 /**
  * The summary table of the {@code sweep} command, which runs several scenarios with many seeds each. Each row

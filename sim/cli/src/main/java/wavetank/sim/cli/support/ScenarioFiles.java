@@ -10,12 +10,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import wavetank.sim.model.Scenario;
+import wavetank.sim.model.text.SpellingSuggester;
+import wavetank.sim.model.topology.ClusterDefinition;
 import wavetank.sim.run.ScenarioRun;
-import wavetank.sim.scenario.Scenario;
 import wavetank.sim.scenario.file.ScenarioReader;
 import wavetank.sim.scenario.file.TopologyWriter;
-import wavetank.sim.scenario.text.SpellingSuggester;
-import wavetank.sim.scenario.topology.ClusterDefinition;
 
 /** Loader for scenarios and other input files. I/O errors are reported as {@link UsageException}. */
 public final class ScenarioFiles {

@@ -5,9 +5,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import wavetank.core.api.common.Payload;
+import wavetank.sim.model.text.ShellWords;
+import wavetank.sim.model.text.SyntaxException;
 import wavetank.sim.natscli.client.ProgramRunner;
-import wavetank.sim.scenario.text.ShellWords;
-import wavetank.sim.scenario.text.SyntaxException;
 
 /**
  * Runs external programs such as filters and editors. Input and output go through temporary files, which rules out pipe

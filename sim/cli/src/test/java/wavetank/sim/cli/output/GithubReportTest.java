@@ -18,12 +18,12 @@ import wavetank.sim.cli.CliGoldenFiles;
 import wavetank.sim.cli.CliResult;
 import wavetank.sim.cli.support.CliConsole;
 import wavetank.sim.cli.support.ExitCodes;
+import wavetank.sim.harness.invariant.Anomaly;
+import wavetank.sim.model.Scenario;
+import wavetank.sim.model.SourceLocation;
 import wavetank.sim.natscli.format.CliStyle;
-import wavetank.sim.run.output.Anomaly;
 import wavetank.sim.run.output.RunResult;
 import wavetank.sim.run.output.ViolationReport;
-import wavetank.sim.scenario.Scenario;
-import wavetank.sim.scenario.SourceLocation;
 import wavetank.sim.scenario.file.ScenarioReader;
 
 /** Tests of {@code run --report github}. */

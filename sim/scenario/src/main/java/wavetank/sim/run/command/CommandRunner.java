@@ -10,6 +10,8 @@ import java.util.function.Function;
 import wavetank.core.api.common.Headers;
 import wavetank.core.api.common.Payload;
 import wavetank.sim.cluster.SimServer;
+import wavetank.sim.harness.context.RunContext;
+import wavetank.sim.model.topology.AccountSpec;
 import wavetank.sim.natscli.NatsCli;
 import wavetank.sim.natscli.client.CliConnection;
 import wavetank.sim.natscli.client.CliEnvironment;
@@ -18,9 +20,7 @@ import wavetank.sim.natscli.client.ProgramRunner;
 import wavetank.sim.natscli.format.CliStyle;
 import wavetank.sim.natscli.prompt.Prompter;
 import wavetank.sim.natscli.prompt.ScriptedPrompter;
-import wavetank.sim.run.context.RunContext;
 import wavetank.sim.run.output.RunOutput;
-import wavetank.sim.scenario.topology.AccountSpec;
 
 /** Runs {@code nats} CLI commands inside a scenario. Virtual time advances while a command waits. */
 public final class CommandRunner {
@@ -95,7 +95,7 @@ public final class CommandRunner {
                 context.cluster(),
                 () -> via.isPresent()
                         ? via.filter(context.cluster()::isReachable)
-                        : SimDialer.firstReachable(context.cluster()));
+                        : context.cluster().firstReachable());
         SortedMap<String, String> variables = new TreeMap<>();
         AccountSpec.User defaultUser = context.scenario().defaultCredentials();
         CliEnvironment environment = CliEnvironment.of(style, context.scenario().zone(), variables, dialer)
@@ -120,7 +120,7 @@ public final class CommandRunner {
 
     /** Sends a raw API request and prints the first response that arrives within 5 s. */
     public CommandResult sendApiRequest(String subject, String body, String user) {
-        SimServer server = SimDialer.firstReachable(context.cluster()).orElse(null);
+        SimServer server = context.cluster().firstReachable().orElse(null);
         String account = user.equals("admin") ? "$SYS" : accountOf(user);
         List<String> lines = new ArrayList<>();
         int exit = 1;

@@ -32,11 +32,6 @@ public final class SimDialer implements Dialer {
         this.defaultServer = defaultServer;
     }
 
-    /** Returns the first server, in topology order, that clients can reach. */
-    public static Optional<SimServer> firstReachable(SimCluster cluster) {
-        return cluster.servers().stream().filter(cluster::isReachable).findFirst();
-    }
-
     @Override
     public CliConnection dial(Target target) throws RefusedException {
         SimServer server = findServer(target.servers()).orElseThrow(() -> new RefusedException(NO_SERVERS_ERROR));
@@ -47,7 +42,7 @@ public final class SimDialer implements Dialer {
         SimConnection connection =
                 new SimConnection(cluster, connect(server, account, target), () -> findServer(target.servers())
                         // clients learn of all servers, so they can reconnect to any of them
-                        .or(() -> firstReachable(cluster))
+                        .or(() -> cluster.firstReachable())
                         .map(other -> connect(other, account, target)));
         lastConnection = connection;
         return connection;

@@ -12,19 +12,19 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.function.IntUnaryOperator;
-import wavetank.sim.scenario.Action;
-import wavetank.sim.scenario.FaultOptions;
-import wavetank.sim.scenario.FaultOptions.Direction;
-import wavetank.sim.scenario.FaultOptions.DiskOperation;
-import wavetank.sim.scenario.FaultOptions.FileKind;
-import wavetank.sim.scenario.FaultOptions.MessageKind;
-import wavetank.sim.scenario.FaultOptions.PartitionMode;
-import wavetank.sim.scenario.FaultOptions.UnsyncedWrites;
-import wavetank.sim.scenario.LinkSelector;
-import wavetank.sim.scenario.NemesisSpec;
-import wavetank.sim.scenario.PartitionLayout;
-import wavetank.sim.scenario.ServerSelector;
-import wavetank.sim.scenario.topology.LatencySpec;
+import wavetank.sim.model.Action;
+import wavetank.sim.model.FaultOptions;
+import wavetank.sim.model.FaultOptions.Direction;
+import wavetank.sim.model.FaultOptions.DiskOperation;
+import wavetank.sim.model.FaultOptions.FileKind;
+import wavetank.sim.model.FaultOptions.MessageKind;
+import wavetank.sim.model.FaultOptions.PartitionMode;
+import wavetank.sim.model.FaultOptions.UnsyncedWrites;
+import wavetank.sim.model.LinkSelector;
+import wavetank.sim.model.NemesisSpec;
+import wavetank.sim.model.PartitionLayout;
+import wavetank.sim.model.ServerSelector;
+import wavetank.sim.model.topology.LatencySpec;
 
 /**
  * Maps each kind of fault that the nemesis (the random fault generator) can inject to timeline actions with random

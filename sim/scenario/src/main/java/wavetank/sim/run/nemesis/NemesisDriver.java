@@ -7,15 +7,15 @@ import java.util.OptionalLong;
 import java.util.function.IntUnaryOperator;
 import wavetank.sim.cluster.SimCluster;
 import wavetank.sim.cluster.SimServer;
-import wavetank.sim.run.context.RunContext;
-import wavetank.sim.run.fault.FaultInjector;
+import wavetank.sim.harness.context.RunContext;
+import wavetank.sim.harness.fault.FaultInjector;
+import wavetank.sim.model.Action;
+import wavetank.sim.model.FaultOptions;
+import wavetank.sim.model.GroupRef;
+import wavetank.sim.model.NemesisSpec;
+import wavetank.sim.model.ServerSelector;
+import wavetank.sim.model.TimelineEntry;
 import wavetank.sim.run.output.RunOutput;
-import wavetank.sim.scenario.Action;
-import wavetank.sim.scenario.FaultOptions;
-import wavetank.sim.scenario.GroupRef;
-import wavetank.sim.scenario.NemesisSpec;
-import wavetank.sim.scenario.ServerSelector;
-import wavetank.sim.scenario.TimelineEntry;
 
 /**
  * Injects the random faults of a {@link NemesisSchedule} from the event loop, independently of the timeline. Each fault

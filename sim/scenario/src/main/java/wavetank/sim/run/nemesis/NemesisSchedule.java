@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import wavetank.core.kernel.RandomSource;
 import wavetank.core.kernel.RandomStream;
-import wavetank.sim.scenario.NemesisSpec;
+import wavetank.sim.model.NemesisSpec;
 
 /**
  * The times and kinds of the faults that a nemesis (a random fault injector) injects. For a given specification, they

@@ -3,6 +3,7 @@ package wavetank.sim.run.output;
 import java.util.List;
 import java.util.function.Consumer;
 import wavetank.sim.explain.Explanation;
+import wavetank.sim.harness.invariant.Anomaly;
 
 /** A {@link RunOutput} that forwards each event to several outputs, in order. */
 public final class CompositeOutput implements RunOutput {

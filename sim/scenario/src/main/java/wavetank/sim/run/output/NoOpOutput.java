@@ -1,6 +1,7 @@
 package wavetank.sim.run.output;
 
 import java.util.List;
+import wavetank.sim.harness.invariant.Anomaly;
 
 /** A {@link RunOutput} that ignores all events. Extend it to handle only some of them. */
 public class NoOpOutput implements RunOutput {

@@ -1,18 +1,13 @@
 package wavetank.sim.run.output;
 
-import java.util.List;
 import wavetank.sim.explain.Explanation;
+import wavetank.sim.harness.context.RunListener;
+import wavetank.sim.harness.invariant.Anomaly;
 
 /** A listener for the events of a run. All times are virtual µs since the start of the timeline. */
-public interface RunOutput {
+public interface RunOutput extends RunListener {
     /** Called before the cluster is set up. */
     void onRunStarted(long seed);
-
-    /**
-     * Called before a timeline entry or {@code show} command executes, with a line such as
-     * {@code kill leader of ORDERS → n1 (F1)}, where {@code F1} is the ID of the injected fault.
-     */
-    void onEntry(long time, String line);
 
     /** Called with each piece of a command's stdout and stderr, in the order written. */
     void onCommandOutput(String text);
@@ -31,12 +26,6 @@ public interface RunOutput {
     default void onExplanation(long time, Explanation explanation) {
         onCommandOutput(explanation.text());
     }
-
-    /** Called for a notable cluster event, such as an election or a peer change. */
-    void onClusterEvent(long time, String line);
-
-    /** Called when a fault is injected or undone. */
-    void onFault(long time, String id, String kind, List<String> servers, boolean undone);
 
     /** Called when an invariant violation ends the run. */
     void onViolation(ViolationReport report);

@@ -2,7 +2,8 @@ package wavetank.sim.run.output;
 
 import java.util.List;
 import java.util.OptionalDouble;
-import wavetank.sim.scenario.SourceLocation;
+import wavetank.sim.harness.invariant.Anomaly;
+import wavetank.sim.model.SourceLocation;
 
 /**
  * The result of running a scenario with one seed.

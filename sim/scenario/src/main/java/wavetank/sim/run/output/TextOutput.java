@@ -3,10 +3,11 @@ package wavetank.sim.run.output;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
+import wavetank.sim.harness.invariant.Anomaly;
+import wavetank.sim.model.Scenario;
+import wavetank.sim.model.text.DurationFormat;
+import wavetank.sim.model.text.Numbers;
 import wavetank.sim.natscli.format.CliStyle;
-import wavetank.sim.scenario.Scenario;
-import wavetank.sim.scenario.text.DurationFormat;
-import wavetank.sim.scenario.text.Numbers;
 
 /** Writes a run as human-readable text. In quiet mode it writes only failures and the result line. */
 public final class TextOutput implements RunOutput {

@@ -3,8 +3,8 @@ package wavetank.sim.run.output;
 import java.util.ArrayList;
 import java.util.List;
 import wavetank.sim.check.Invariant;
-import wavetank.sim.scenario.text.DurationFormat;
-import wavetank.sim.scenario.text.Numbers;
+import wavetank.sim.model.text.DurationFormat;
+import wavetank.sim.model.text.Numbers;
 
 /**
  * The user-facing report of an invariant violation.

@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import wavetank.core.api.AccountLimits;
+import wavetank.sim.model.topology.AccountSpec;
 import wavetank.sim.scenario.conf.ConfSection.SectionValues;
 import wavetank.sim.scenario.conf.ConfValue.Block;
 import wavetank.sim.scenario.conf.ConfValue.Field;
 import wavetank.sim.scenario.conf.ConfValue.ListValue;
 import wavetank.sim.scenario.conf.ConfValue.StringValue;
 import wavetank.sim.scenario.phrase.NameParser;
-import wavetank.sim.scenario.topology.AccountSpec;
 
 /** Reads the accounts, users and account limits in a nats-server configuration. */
 final class AccountReader {

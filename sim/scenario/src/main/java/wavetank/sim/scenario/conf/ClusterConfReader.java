@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.function.Function;
-import wavetank.sim.scenario.topology.AccountSpec;
-import wavetank.sim.scenario.topology.ClusterDefinition;
-import wavetank.sim.scenario.topology.Topology;
+import wavetank.sim.model.topology.AccountSpec;
+import wavetank.sim.model.topology.ClusterDefinition;
+import wavetank.sim.model.topology.Topology;
 
 /** Reads the configuration files of several servers and groups the servers into clusters. */
 public final class ClusterConfReader {
@@ -24,8 +24,8 @@ public final class ClusterConfReader {
      * @param invocations one entry per server: a file name with optional environment variables and nats-server
      *     flags, such as {@code n1.conf}, {@code SERVER_NAME=n1 nats.conf} or {@code nats.conf --name n1}
      * @param base the file against whose directory relative paths are resolved; empty for the working directory
-     * @throws wavetank.sim.scenario.ScenarioException at the first error in a file
-     * @throws wavetank.sim.scenario.text.SyntaxException if an invocation is malformed or its file cannot be read
+     * @throws wavetank.sim.model.ScenarioException at the first error in a file
+     * @throws wavetank.sim.model.text.SyntaxException if an invocation is malformed or its file cannot be read
      */
     public static ClusterDefinition read(List<String> invocations, String base, ConfEnvironment environment) {
         ClusterConfReader reader = new ClusterConfReader();

@@ -1,7 +1,7 @@
 package wavetank.sim.scenario.conf;
 
-import wavetank.sim.scenario.ScenarioException;
-import wavetank.sim.scenario.SourceLocation;
+import wavetank.sim.model.ScenarioException;
+import wavetank.sim.model.SourceLocation;
 
 /** A file name and a position in that file. */
 record ConfLocation(String file, SourceLocation position) {

@@ -12,10 +12,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import wavetank.sim.scenario.ScenarioException;
+import wavetank.sim.model.ScenarioException;
+import wavetank.sim.model.text.SyntaxException;
 import wavetank.sim.scenario.conf.ConfValue.Block;
 import wavetank.sim.scenario.conf.ConfValue.Field;
-import wavetank.sim.scenario.text.SyntaxException;
 
 /**
  * Parses the configuration language of nats-server 2.14.5: {@code key value}, {@code key = value} or {@code key: value}

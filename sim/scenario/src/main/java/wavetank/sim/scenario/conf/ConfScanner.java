@@ -2,7 +2,7 @@ package wavetank.sim.scenario.conf;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import wavetank.sim.scenario.SourceLocation;
+import wavetank.sim.model.SourceLocation;
 
 /** A character scanner over a configuration file that tracks line and column. */
 final class ConfScanner {

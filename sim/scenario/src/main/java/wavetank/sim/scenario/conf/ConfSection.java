@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import wavetank.sim.model.text.SpellingSuggester;
 import wavetank.sim.scenario.conf.ConfValue.Block;
 import wavetank.sim.scenario.conf.ConfValue.Field;
-import wavetank.sim.scenario.text.SpellingSuggester;
 
 /** The keys that a configuration block accepts and how the simulator treats each of them. Keys are case-insensitive. */
 final class ConfSection {

@@ -3,14 +3,14 @@ package wavetank.sim.scenario.conf;
 import java.util.List;
 import java.util.regex.Pattern;
 import wavetank.core.kernel.Micros;
-import wavetank.sim.scenario.ScenarioException;
+import wavetank.sim.model.ScenarioException;
+import wavetank.sim.model.text.DurationFormat;
+import wavetank.sim.model.text.SyntaxException;
 import wavetank.sim.scenario.conf.ConfValue.Block;
 import wavetank.sim.scenario.conf.ConfValue.BooleanValue;
 import wavetank.sim.scenario.conf.ConfValue.IntegerValue;
 import wavetank.sim.scenario.conf.ConfValue.ListValue;
 import wavetank.sim.scenario.conf.ConfValue.StringValue;
-import wavetank.sim.scenario.text.DurationFormat;
-import wavetank.sim.scenario.text.SyntaxException;
 
 /** The value types that nats-server expects for its options (NATS {@code opts.go}). */
 enum ConfType {

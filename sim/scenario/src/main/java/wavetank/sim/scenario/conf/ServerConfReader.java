@@ -8,17 +8,17 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import wavetank.core.kernel.Micros;
+import wavetank.sim.model.text.SizeFormat;
+import wavetank.sim.model.text.SyntaxException;
+import wavetank.sim.model.topology.ServerConfig;
+import wavetank.sim.model.topology.ServerConfig.Sync;
+import wavetank.sim.model.topology.Topology;
 import wavetank.sim.scenario.conf.ConfSection.SectionValues;
 import wavetank.sim.scenario.conf.ConfValue.Block;
 import wavetank.sim.scenario.conf.ConfValue.BooleanValue;
 import wavetank.sim.scenario.conf.ConfValue.ListValue;
 import wavetank.sim.scenario.conf.ConfValue.StringValue;
 import wavetank.sim.scenario.phrase.NameParser;
-import wavetank.sim.scenario.text.SizeFormat;
-import wavetank.sim.scenario.text.SyntaxException;
-import wavetank.sim.scenario.topology.ServerConfig;
-import wavetank.sim.scenario.topology.ServerConfig.Sync;
-import wavetank.sim.scenario.topology.Topology;
 
 /**
  * Extracts the simulated settings from one server's configuration and rejects what nats-server would reject (NATS

@@ -2,8 +2,8 @@ package wavetank.sim.scenario.conf;
 
 import java.util.List;
 import java.util.Optional;
-import wavetank.sim.scenario.topology.AccountSpec;
-import wavetank.sim.scenario.topology.Topology;
+import wavetank.sim.model.topology.AccountSpec;
+import wavetank.sim.model.topology.Topology;
 
 /**
  * The settings read from one server's configuration file.

@@ -9,12 +9,12 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import wavetank.sim.scenario.SourceLocation;
+import wavetank.sim.model.SourceLocation;
+import wavetank.sim.model.text.ShellWords;
+import wavetank.sim.model.text.SpellingSuggester;
+import wavetank.sim.model.text.SyntaxException;
 import wavetank.sim.scenario.conf.ConfValue.Block;
 import wavetank.sim.scenario.conf.ConfValue.Field;
-import wavetank.sim.scenario.text.ShellWords;
-import wavetank.sim.scenario.text.SpellingSuggester;
-import wavetank.sim.scenario.text.SyntaxException;
 
 /**
  * The shell-style invocation of one server: a configuration file with optional environment variables and flags, such as

@@ -6,7 +6,7 @@ import java.util.Optional;
 import wavetank.core.api.consumer.AckPolicy;
 import wavetank.core.api.consumer.ConsumerConfig;
 import wavetank.core.api.consumer.ConsumerConfigBuilder;
-import wavetank.sim.scenario.ConsumerSpec;
+import wavetank.sim.model.ConsumerSpec;
 import wavetank.sim.scenario.phrase.NameParser;
 import wavetank.sim.scenario.yaml.Key;
 import wavetank.sim.scenario.yaml.MapParser;

@@ -2,11 +2,11 @@ package wavetank.sim.scenario.file;
 
 import java.util.List;
 import java.util.Optional;
-import wavetank.sim.scenario.Action;
-import wavetank.sim.scenario.GroupRef;
-import wavetank.sim.scenario.TextTemplate;
+import wavetank.sim.model.Action;
+import wavetank.sim.model.GroupRef;
+import wavetank.sim.model.TextTemplate;
+import wavetank.sim.model.text.SpellingSuggester;
 import wavetank.sim.scenario.phrase.NameParser;
-import wavetank.sim.scenario.text.SpellingSuggester;
 import wavetank.sim.scenario.yaml.Key;
 import wavetank.sim.scenario.yaml.MapParser;
 import wavetank.sim.scenario.yaml.NameKind;

@@ -2,11 +2,11 @@ package wavetank.sim.scenario.file;
 
 import java.util.List;
 import java.util.Optional;
-import wavetank.sim.scenario.Scenario;
-import wavetank.sim.scenario.ScenarioException;
-import wavetank.sim.scenario.SourceLocation;
-import wavetank.sim.scenario.topology.AccountSpec;
-import wavetank.sim.scenario.topology.ClusterDefinition;
+import wavetank.sim.model.Scenario;
+import wavetank.sim.model.ScenarioException;
+import wavetank.sim.model.SourceLocation;
+import wavetank.sim.model.topology.AccountSpec;
+import wavetank.sim.model.topology.ClusterDefinition;
 import wavetank.sim.scenario.yaml.ParseContext;
 import wavetank.sim.scenario.yaml.YamlNode;
 import wavetank.sim.scenario.yaml.YamlReader;

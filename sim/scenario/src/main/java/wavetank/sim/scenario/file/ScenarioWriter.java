@@ -7,16 +7,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import wavetank.core.kernel.Micros;
-import wavetank.sim.scenario.Rate;
-import wavetank.sim.scenario.Scenario;
-import wavetank.sim.scenario.WorkloadSpec;
-import wavetank.sim.scenario.text.SizeFormat;
-import wavetank.sim.scenario.topology.LatencySpec;
-import wavetank.sim.scenario.topology.LinkRule;
-import wavetank.sim.scenario.topology.NetworkSpec;
-import wavetank.sim.scenario.topology.NetworkSpec.PairRule;
-import wavetank.sim.scenario.topology.ServerConfig;
-import wavetank.sim.scenario.topology.ServerProfile;
+import wavetank.sim.model.Rate;
+import wavetank.sim.model.Scenario;
+import wavetank.sim.model.WorkloadSpec;
+import wavetank.sim.model.text.SizeFormat;
+import wavetank.sim.model.topology.LatencySpec;
+import wavetank.sim.model.topology.LinkRule;
+import wavetank.sim.model.topology.NetworkSpec;
+import wavetank.sim.model.topology.NetworkSpec.PairRule;
+import wavetank.sim.model.topology.ServerConfig;
+import wavetank.sim.model.topology.ServerProfile;
 
 /**
  * Formats a scenario's topology, network, streams and workloads as YAML with comments. It omits the timeline and the

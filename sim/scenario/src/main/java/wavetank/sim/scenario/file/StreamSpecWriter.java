@@ -18,10 +18,10 @@ import wavetank.core.api.stream.StreamConfig;
 import wavetank.core.api.stream.StreamSource;
 import wavetank.core.api.subject.SubjectTransform;
 import wavetank.core.kernel.Micros;
-import wavetank.sim.scenario.ConsumerSpec;
-import wavetank.sim.scenario.StreamSpec;
-import wavetank.sim.scenario.text.DurationFormat;
-import wavetank.sim.scenario.text.SizeFormat;
+import wavetank.sim.model.ConsumerSpec;
+import wavetank.sim.model.StreamSpec;
+import wavetank.sim.model.text.DurationFormat;
+import wavetank.sim.model.text.SizeFormat;
 
 /** Formats streams and consumers in the syntax that {@link StreamSpecParser} parses. Default values are omitted. */
 final class StreamSpecWriter {

@@ -3,9 +3,9 @@ package wavetank.sim.scenario.phrase;
 import java.util.function.ToLongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import wavetank.sim.scenario.NumericComparison;
-import wavetank.sim.scenario.NumericComparison.Operator;
-import wavetank.sim.scenario.text.SyntaxException;
+import wavetank.sim.model.NumericComparison;
+import wavetank.sim.model.NumericComparison.Operator;
+import wavetank.sim.model.text.SyntaxException;
 
 /** Parser for comparisons such as {@code : 5}, {@code : <= 5}, {@code > 5} and {@code between 1 and 5}. */
 public final class ComparisonParser {

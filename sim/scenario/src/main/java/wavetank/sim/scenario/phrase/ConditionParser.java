@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import wavetank.sim.scenario.Condition;
-import wavetank.sim.scenario.text.Numbers;
-import wavetank.sim.scenario.text.SyntaxException;
+import wavetank.sim.model.Condition;
+import wavetank.sim.model.text.Numbers;
+import wavetank.sim.model.text.SyntaxException;
 
 /** Parser for conditions such as {@code ORDERS has a leader}. */
 public final class ConditionParser {

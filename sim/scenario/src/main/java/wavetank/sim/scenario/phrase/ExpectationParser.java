@@ -6,16 +6,16 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import wavetank.sim.scenario.Condition;
-import wavetank.sim.scenario.Expectation;
-import wavetank.sim.scenario.Expectation.CountMetric;
-import wavetank.sim.scenario.Expectation.Statistic;
-import wavetank.sim.scenario.Expectation.TimeMetric;
-import wavetank.sim.scenario.NumericComparison;
-import wavetank.sim.scenario.TextTemplate;
-import wavetank.sim.scenario.text.DurationFormat;
-import wavetank.sim.scenario.text.Numbers;
-import wavetank.sim.scenario.text.SyntaxException;
+import wavetank.sim.model.Condition;
+import wavetank.sim.model.Expectation;
+import wavetank.sim.model.Expectation.CountMetric;
+import wavetank.sim.model.Expectation.Statistic;
+import wavetank.sim.model.Expectation.TimeMetric;
+import wavetank.sim.model.NumericComparison;
+import wavetank.sim.model.TextTemplate;
+import wavetank.sim.model.text.DurationFormat;
+import wavetank.sim.model.text.Numbers;
+import wavetank.sim.model.text.SyntaxException;
 
 /** Parser for expectations such as {@code lost: 0}. */
 public final class ExpectationParser {

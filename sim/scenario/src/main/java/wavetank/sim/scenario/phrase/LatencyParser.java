@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import wavetank.sim.scenario.text.DurationFormat;
-import wavetank.sim.scenario.text.SyntaxException;
-import wavetank.sim.scenario.topology.LatencySpec;
+import wavetank.sim.model.text.DurationFormat;
+import wavetank.sim.model.text.SyntaxException;
+import wavetank.sim.model.topology.LatencySpec;
 
 /** Parser for latency distributions such as {@code 1ms..3ms} and {@code lognormal(1ms, 8ms)}. */
 public final class LatencyParser {

@@ -1,8 +1,8 @@
 package wavetank.sim.scenario.phrase;
 
 import java.util.regex.Pattern;
-import wavetank.sim.scenario.GroupRef;
-import wavetank.sim.scenario.text.SyntaxException;
+import wavetank.sim.model.GroupRef;
+import wavetank.sim.model.text.SyntaxException;
 
 /** Parser for the names in a scenario. The methods throw {@link SyntaxException} for an invalid name. */
 public final class NameParser {

@@ -7,8 +7,8 @@ import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import wavetank.sim.scenario.text.SpellingSuggester;
-import wavetank.sim.scenario.text.SyntaxException;
+import wavetank.sim.model.text.SpellingSuggester;
+import wavetank.sim.model.text.SyntaxException;
 
 /**
  * A pattern of literal words and slots in angle brackets, such as

@@ -2,10 +2,10 @@ package wavetank.sim.scenario.phrase;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import wavetank.sim.scenario.StreamSpec;
-import wavetank.sim.scenario.text.Numbers;
-import wavetank.sim.scenario.text.SizeFormat;
-import wavetank.sim.scenario.text.SyntaxException;
+import wavetank.sim.model.StreamSpec;
+import wavetank.sim.model.text.Numbers;
+import wavetank.sim.model.text.SizeFormat;
+import wavetank.sim.model.text.SyntaxException;
 
 /** Parser for a message count and size, such as {@code 1385 x 9KiB}. */
 public final class PreloadParser {

@@ -4,8 +4,8 @@ import java.math.BigDecimal;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import wavetank.core.kernel.Micros;
-import wavetank.sim.scenario.Rate;
-import wavetank.sim.scenario.text.SyntaxException;
+import wavetank.sim.model.Rate;
+import wavetank.sim.model.text.SyntaxException;
 
 /** Parser for rates such as {@code 100/s}, {@code 6/m} and {@code 0.5/s}. */
 public final class RateParser {

@@ -2,8 +2,8 @@ package wavetank.sim.scenario.phrase;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import wavetank.sim.scenario.Seeds;
-import wavetank.sim.scenario.text.SyntaxException;
+import wavetank.sim.model.Seeds;
+import wavetank.sim.model.text.SyntaxException;
 
 /** Parser for seed ranges in scenario files and in {@code --seeds}. */
 public final class SeedRangeParser {

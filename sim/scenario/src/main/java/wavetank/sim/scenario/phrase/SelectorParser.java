@@ -3,9 +3,9 @@ package wavetank.sim.scenario.phrase;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import wavetank.sim.scenario.GroupRef;
-import wavetank.sim.scenario.ServerSelector;
-import wavetank.sim.scenario.text.SyntaxException;
+import wavetank.sim.model.GroupRef;
+import wavetank.sim.model.ServerSelector;
+import wavetank.sim.model.text.SyntaxException;
 
 /** Parser for server selectors such as {@code leader of ORDERS}. */
 public final class SelectorParser {

@@ -3,11 +3,11 @@ package wavetank.sim.scenario.phrase;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
-import wavetank.sim.scenario.NatsCommandLine;
-import wavetank.sim.scenario.ServerSelector;
-import wavetank.sim.scenario.TextTemplate;
-import wavetank.sim.scenario.text.ShellWords;
-import wavetank.sim.scenario.text.SyntaxException;
+import wavetank.sim.model.NatsCommandLine;
+import wavetank.sim.model.ServerSelector;
+import wavetank.sim.model.TextTemplate;
+import wavetank.sim.model.text.ShellWords;
+import wavetank.sim.model.text.SyntaxException;
 
 /**
  * Parser for strings with <code>${selector}</code> placeholders.

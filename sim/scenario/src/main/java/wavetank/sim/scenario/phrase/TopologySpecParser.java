@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import wavetank.sim.scenario.text.SyntaxException;
-import wavetank.sim.scenario.topology.Topology;
+import wavetank.sim.model.text.SyntaxException;
+import wavetank.sim.model.topology.Topology;
 
 /** Parser for the value of {@code --topology}, such as {@code C1:5} or {@code c1:3,c2:3}. */
 public final class TopologySpecParser {

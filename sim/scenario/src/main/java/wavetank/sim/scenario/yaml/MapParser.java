@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import wavetank.sim.scenario.ScenarioException;
-import wavetank.sim.scenario.text.SpellingSuggester;
+import wavetank.sim.model.ScenarioException;
+import wavetank.sim.model.text.SpellingSuggester;
 
 /**
  * Parser for a YAML map with a fixed set of keys. Any other key is an error unless it matches the optional key pattern.

@@ -1,6 +1,6 @@
 package wavetank.sim.scenario.yaml;
 
-import wavetank.sim.scenario.text.Keyword;
+import wavetank.sim.model.text.Keyword;
 
 /** The kinds of name that a scenario declares and references. */
 public enum NameKind implements Keyword {

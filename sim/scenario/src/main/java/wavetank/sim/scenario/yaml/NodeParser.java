@@ -5,7 +5,7 @@ public interface NodeParser<T> {
     /**
      * Parses a node.
      *
-     * @throws wavetank.sim.scenario.ScenarioException if the node is invalid
+     * @throws wavetank.sim.model.ScenarioException if the node is invalid
      */
     T parse(YamlNode value);
 

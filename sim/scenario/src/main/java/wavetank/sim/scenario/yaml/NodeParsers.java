@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import wavetank.sim.scenario.text.Keyword;
-import wavetank.sim.scenario.text.SpellingSuggester;
+import wavetank.sim.model.text.Keyword;
+import wavetank.sim.model.text.SpellingSuggester;
 
 /** Basic node parsers and combinators. */
 public final class NodeParsers {

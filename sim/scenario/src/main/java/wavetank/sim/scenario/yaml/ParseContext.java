@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import wavetank.sim.scenario.Scenario;
-import wavetank.sim.scenario.ScenarioException;
-import wavetank.sim.scenario.SourceLocation;
-import wavetank.sim.scenario.text.SpellingSuggester;
-import wavetank.sim.scenario.topology.ClusterDefinition;
+import wavetank.sim.model.Scenario;
+import wavetank.sim.model.ScenarioException;
+import wavetank.sim.model.SourceLocation;
+import wavetank.sim.model.text.SpellingSuggester;
+import wavetank.sim.model.topology.ClusterDefinition;
 
 /** The state of parsing one file: its text, the names declared so far, and the checks deferred until the end. */
 public final class ParseContext {

@@ -5,8 +5,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import wavetank.sim.scenario.ScenarioException;
-import wavetank.sim.scenario.SourceLocation;
+import wavetank.sim.model.ScenarioException;
+import wavetank.sim.model.SourceLocation;
 
 /** The parsed values of a YAML map, accessed by {@link Key}. */
 public final class ParsedFields {

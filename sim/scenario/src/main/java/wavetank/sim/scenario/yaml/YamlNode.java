@@ -14,9 +14,9 @@ import org.snakeyaml.engine.v2.nodes.NodeTuple;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
 import org.snakeyaml.engine.v2.nodes.SequenceNode;
 import org.snakeyaml.engine.v2.nodes.Tag;
-import wavetank.sim.scenario.ScenarioException;
-import wavetank.sim.scenario.SourceLocation;
-import wavetank.sim.scenario.text.SyntaxException;
+import wavetank.sim.model.ScenarioException;
+import wavetank.sim.model.SourceLocation;
+import wavetank.sim.model.text.SyntaxException;
 
 /** A YAML node with its source location. Accessors throw {@link ScenarioException} if the node has the wrong type. */
 public final class YamlNode {

@@ -18,8 +18,8 @@ import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.parser.ParserImpl;
 import org.snakeyaml.engine.v2.scanner.StreamReader;
 import org.snakeyaml.engine.v2.schema.CoreSchema;
-import wavetank.sim.scenario.ScenarioException;
-import wavetank.sim.scenario.SourceLocation;
+import wavetank.sim.model.ScenarioException;
+import wavetank.sim.model.SourceLocation;
 
 /** Reader for a single YAML 1.2 document with the core schema. */
 public final class YamlReader {

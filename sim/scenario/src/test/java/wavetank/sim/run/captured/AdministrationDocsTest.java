@@ -13,12 +13,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import wavetank.sim.model.Scenario;
 import wavetank.sim.natscli.format.CliStyle;
 import wavetank.sim.run.RecordingOutput;
 import wavetank.sim.run.RunResources;
 import wavetank.sim.run.ScenarioRun;
 import wavetank.sim.run.output.RunResult;
-import wavetank.sim.scenario.Scenario;
 
 /**
  * Checks that the two administration scenarios reproduce the samples in the NATS documentation on cluster

@@ -10,9 +10,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import wavetank.core.kernel.Micros;
 import wavetank.sim.cluster.SimServer;
+import wavetank.sim.model.GroupRef;
 import wavetank.sim.run.ClusterFixture;
 import wavetank.sim.run.CompletedRun;
-import wavetank.sim.scenario.GroupRef;
 
 /** Tests the stream and account backup and restore commands against simulated servers. */
 final class BackupCommandsTest {

@@ -6,8 +6,8 @@ import static wavetank.core.kernel.Micros.SECOND;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import wavetank.sim.model.GroupRef;
 import wavetank.sim.run.ClusterFixture;
-import wavetank.sim.scenario.GroupRef;
 
 /**
  * Tests {@code nats} CLI commands against simulated servers, as observed with natscli v0.4.0 and nats-server 2.14.5.

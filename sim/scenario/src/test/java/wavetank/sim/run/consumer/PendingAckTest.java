@@ -9,13 +9,13 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import wavetank.sim.cluster.SimServer;
+import wavetank.sim.model.GroupRef;
 import wavetank.sim.natscli.format.CliStyle;
 import wavetank.sim.run.ClusterFixture;
 import wavetank.sim.run.CompletedRun;
 import wavetank.sim.run.RecordingOutput;
 import wavetank.sim.run.ScenarioRun;
 import wavetank.sim.run.output.RunResult;
-import wavetank.sim.scenario.GroupRef;
 import wavetank.sim.scenario.file.ScenarioReader;
 
 final class PendingAckTest {

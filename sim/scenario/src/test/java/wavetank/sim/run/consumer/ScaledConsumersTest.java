@@ -7,8 +7,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import wavetank.sim.model.GroupRef;
 import wavetank.sim.run.ClusterFixture;
-import wavetank.sim.scenario.GroupRef;
 
 /** Tests consumer updates that change the replica count. */
 final class ScaledConsumersTest {

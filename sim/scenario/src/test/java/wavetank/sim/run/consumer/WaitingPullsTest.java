@@ -14,8 +14,8 @@ import wavetank.core.api.consumer.Delivery;
 import wavetank.sim.cluster.SimServer;
 import wavetank.sim.cluster.client.ResponseListener;
 import wavetank.sim.cluster.client.SimClient;
+import wavetank.sim.model.GroupRef;
 import wavetank.sim.run.ClusterFixture;
-import wavetank.sim.scenario.GroupRef;
 
 /**
  * Tests the status messages that waiting pull requests receive when the consumer is deleted, or its leader changes or

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import wavetank.sim.model.ScenarioException;
 import wavetank.sim.run.CompletedRun;
 import wavetank.sim.run.ScenarioRun;
-import wavetank.sim.scenario.ScenarioException;
 import wavetank.sim.scenario.file.ScenarioReader;
 
 /** Checks that clock faults affect message timestamps but never cause elections. */

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.api.Test;
+import wavetank.sim.model.ScenarioException;
 import wavetank.sim.run.CompletedRun;
 import wavetank.sim.run.ScenarioRun;
-import wavetank.sim.scenario.ScenarioException;
 import wavetank.sim.scenario.file.ScenarioReader;
 
 /**

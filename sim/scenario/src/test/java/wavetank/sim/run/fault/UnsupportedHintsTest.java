@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import wavetank.sim.model.ScenarioException;
 import wavetank.sim.run.ScenarioRun;
-import wavetank.sim.scenario.ScenarioException;
 import wavetank.sim.scenario.file.ScenarioReader;
 
 /** Checks that the alternative suggested for an unsupported action is itself supported. */

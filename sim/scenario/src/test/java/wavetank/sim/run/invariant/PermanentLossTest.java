@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import wavetank.sim.check.Invariant;
+import wavetank.sim.harness.invariant.Anomaly;
 import wavetank.sim.natscli.format.CliStyle;
 import wavetank.sim.run.RecordingOutput;
 import wavetank.sim.run.ScenarioRun;
-import wavetank.sim.run.output.Anomaly;
 import wavetank.sim.run.output.RunResult;
 import wavetank.sim.scenario.file.ScenarioReader;
 

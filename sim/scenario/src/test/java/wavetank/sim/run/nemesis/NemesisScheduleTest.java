@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import wavetank.core.kernel.RandomSource;
-import wavetank.sim.scenario.NemesisSpec;
-import wavetank.sim.scenario.SourceLocation;
+import wavetank.sim.model.NemesisSpec;
+import wavetank.sim.model.SourceLocation;
 
 final class NemesisScheduleTest {
     private static final List<NemesisSpec.FaultType> FAULT_KINDS = List.of(

@@ -11,12 +11,12 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import wavetank.sim.model.Scenario;
 import wavetank.sim.natscli.format.CliStyle;
 import wavetank.sim.run.RecordingOutput;
 import wavetank.sim.run.RunResources;
 import wavetank.sim.run.ScenarioRun;
 import wavetank.sim.run.output.RunResult;
-import wavetank.sim.scenario.Scenario;
 
 /**
  * Runs five virtual minutes of random faults per seed, and checks that all invariants hold and no acknowledged message

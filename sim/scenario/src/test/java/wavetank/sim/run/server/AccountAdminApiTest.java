@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static wavetank.core.kernel.Micros.SECOND;
 
 import org.junit.jupiter.api.Test;
+import wavetank.sim.model.GroupRef;
 import wavetank.sim.run.ClusterFixture;
-import wavetank.sim.scenario.GroupRef;
 
 /** Tests the {@code $JS.API.ACCOUNT} endpoints: moving a stream, cancelling a move and purging an account. */
 final class AccountAdminApiTest {

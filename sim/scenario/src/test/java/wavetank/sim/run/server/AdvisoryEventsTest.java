@@ -16,8 +16,8 @@ import wavetank.sim.cluster.client.ClientSubscription;
 import wavetank.sim.cluster.client.ProtocolClient;
 import wavetank.sim.cluster.client.RoutedMessage;
 import wavetank.sim.cluster.client.SimClient;
+import wavetank.sim.model.GroupRef;
 import wavetank.sim.run.ClusterFixture;
-import wavetank.sim.scenario.GroupRef;
 
 /** Compares advisories and system events with those that nats-server 2.14.5 published after the same actions. */
 final class AdvisoryEventsTest {

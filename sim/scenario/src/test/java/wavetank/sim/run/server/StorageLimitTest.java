@@ -10,9 +10,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import wavetank.core.stream.StreamNode;
 import wavetank.sim.cluster.SimServer;
+import wavetank.sim.model.GroupRef;
 import wavetank.sim.run.ClusterFixture;
 import wavetank.sim.run.CompletedRun;
-import wavetank.sim.scenario.GroupRef;
 
 /**
  * Tests servers that exceed their JetStream storage limit, as observed on three nats-server 2.14.5 servers.

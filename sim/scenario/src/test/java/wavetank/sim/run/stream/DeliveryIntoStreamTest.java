@@ -7,11 +7,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import wavetank.sim.cluster.client.ProtocolClient;
+import wavetank.sim.model.GroupRef;
 import wavetank.sim.run.ClusterFixture;
 import wavetank.sim.run.TestSubscriber;
 import wavetank.sim.run.captured.CapturedJson;
 import wavetank.sim.run.captured.CapturedResponseChecker;
-import wavetank.sim.scenario.GroupRef;
 
 /** Checks that a stream stores deliveries and responses sent to its subjects, as in nats-server 2.14.5. */
 final class DeliveryIntoStreamTest {

@@ -12,10 +12,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import wavetank.sim.cluster.SimServer;
+import wavetank.sim.model.GroupRef;
 import wavetank.sim.run.ClusterFixture;
 import wavetank.sim.run.TestSubscriber;
 import wavetank.sim.run.captured.CapturedJson;
-import wavetank.sim.scenario.GroupRef;
 
 /**
  * Tests mirrors and sources of work queue and interest streams. As observed on three real servers, the origin stream

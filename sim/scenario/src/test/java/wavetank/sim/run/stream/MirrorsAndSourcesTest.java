@@ -13,10 +13,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import wavetank.sim.cluster.SimServer;
+import wavetank.sim.model.GroupRef;
 import wavetank.sim.run.ClusterFixture;
 import wavetank.sim.run.TestSubscriber;
 import wavetank.sim.run.captured.CapturedJson;
-import wavetank.sim.scenario.GroupRef;
 
 /**
  * Tests the client-visible behavior of mirrors and sources, as observed on three real servers with the same requests.

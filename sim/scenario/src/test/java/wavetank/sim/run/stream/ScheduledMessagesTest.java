@@ -9,9 +9,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import wavetank.sim.model.GroupRef;
 import wavetank.sim.run.ClusterFixture;
 import wavetank.sim.run.CompletedRun;
-import wavetank.sim.scenario.GroupRef;
 
 /** Tests scheduled messages, as observed on three real servers. */
 final class ScheduledMessagesTest {

@@ -12,10 +12,10 @@ import wavetank.core.api.common.Payload;
 import wavetank.sim.cluster.SimServer;
 import wavetank.sim.cluster.client.ResponseListener;
 import wavetank.sim.cluster.client.SimClient;
+import wavetank.sim.model.GroupRef;
 import wavetank.sim.run.ClusterFixture;
 import wavetank.sim.run.TestSubscriber;
 import wavetank.sim.run.captured.CapturedJson;
-import wavetank.sim.scenario.GroupRef;
 
 /** Tests the responses to stream create and update requests, as observed on real servers. */
 final class StreamApiResponsesTest {

@@ -23,12 +23,12 @@ import wavetank.core.stream.StreamNode;
 import wavetank.core.stream.store.StreamStore;
 import wavetank.sim.backup.BackupArchive;
 import wavetank.sim.cluster.SimServer;
+import wavetank.sim.model.GroupRef;
 import wavetank.sim.run.ClusterFixture;
 import wavetank.sim.run.RunResources;
 import wavetank.sim.run.TestSubscriber;
 import wavetank.sim.run.captured.CapturedJson;
 import wavetank.sim.run.captured.CapturedResponseChecker;
-import wavetank.sim.scenario.GroupRef;
 
 /** Tests the stream snapshot and restore API. The {@code shop} backup was created by nats-server 2.14.5. */
 final class StreamBackupRestoreTest {

@@ -11,8 +11,8 @@ import wavetank.core.raft.storage.UnsyncedWritePolicy;
 import wavetank.core.server.ServerInspector;
 import wavetank.core.stream.StreamNode;
 import wavetank.sim.cluster.SimServer;
+import wavetank.sim.model.GroupRef;
 import wavetank.sim.run.ClusterFixture;
-import wavetank.sim.scenario.GroupRef;
 
 /** Checks that a replica whose store is inconsistent with its Raft log resets and resynchronizes. */
 final class StreamResetTest {

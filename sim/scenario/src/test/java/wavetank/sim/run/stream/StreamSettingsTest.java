@@ -19,6 +19,7 @@ import wavetank.core.api.common.Payload;
 import wavetank.sim.cluster.SimServer;
 import wavetank.sim.cluster.client.ResponseListener;
 import wavetank.sim.cluster.client.SimClient;
+import wavetank.sim.model.GroupRef;
 import wavetank.sim.natscli.client.CliConnection;
 import wavetank.sim.run.ClusterFixture;
 import wavetank.sim.run.RunResources;
@@ -26,7 +27,6 @@ import wavetank.sim.run.TestSubscriber;
 import wavetank.sim.run.captured.CapturedJson;
 import wavetank.sim.run.captured.CapturedResponseChecker;
 import wavetank.sim.run.command.SimConnection;
-import wavetank.sim.scenario.GroupRef;
 
 /**
  * Tests stream settings by replaying requests captured from three nats-server 2.14.5 servers and comparing the

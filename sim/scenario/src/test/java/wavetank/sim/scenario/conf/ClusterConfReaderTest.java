@@ -11,11 +11,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import wavetank.sim.scenario.ScenarioException;
-import wavetank.sim.scenario.topology.AccountSpec;
-import wavetank.sim.scenario.topology.ClusterDefinition;
-import wavetank.sim.scenario.topology.ServerConfig;
-import wavetank.sim.scenario.topology.Topology;
+import wavetank.sim.model.ScenarioException;
+import wavetank.sim.model.topology.AccountSpec;
+import wavetank.sim.model.topology.ClusterDefinition;
+import wavetank.sim.model.topology.ServerConfig;
+import wavetank.sim.model.topology.Topology;
 
 final class ClusterConfReaderTest {
     private static final String CLUSTER_SETTINGS =

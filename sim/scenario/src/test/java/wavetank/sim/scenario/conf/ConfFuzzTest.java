@@ -9,7 +9,7 @@ import net.jqwik.api.Combinators;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
-import wavetank.sim.scenario.ScenarioException;
+import wavetank.sim.model.ScenarioException;
 
 /** Checks that any input yields either a topology or an error with a valid location. */
 final class ConfFuzzTest {

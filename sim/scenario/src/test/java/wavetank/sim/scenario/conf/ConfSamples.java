@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import wavetank.sim.scenario.ScenarioException;
+import wavetank.sim.model.ScenarioException;
 
 /** Sample configurations with the recorded result of {@code nats-server -t} for each. */
 final class ConfSamples {

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import wavetank.sim.scenario.topology.ClusterDefinition;
+import wavetank.sim.model.topology.ClusterDefinition;
 
 /** In-memory files and environment variables for configuration tests. */
 final class InMemoryConfEnvironment implements ConfEnvironment {

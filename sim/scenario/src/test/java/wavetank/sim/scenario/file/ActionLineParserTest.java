@@ -7,9 +7,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import wavetank.sim.scenario.Scenario;
-import wavetank.sim.scenario.ScenarioException;
-import wavetank.sim.scenario.TimelineEntry;
+import wavetank.sim.model.Scenario;
+import wavetank.sim.model.ScenarioException;
+import wavetank.sim.model.TimelineEntry;
 import wavetank.sim.scenario.phrase.TopologySpecParser;
 
 /** Checks that a one-line action parses to the same entry as its YAML equivalent. */

@@ -14,16 +14,16 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 import wavetank.core.api.consumer.AckPolicy;
 import wavetank.core.api.stream.Discard;
-import wavetank.sim.scenario.Action;
-import wavetank.sim.scenario.ConsumerSpec;
-import wavetank.sim.scenario.NumericComparison;
-import wavetank.sim.scenario.NumericComparison.Operator;
-import wavetank.sim.scenario.Scenario;
-import wavetank.sim.scenario.StreamSpec;
-import wavetank.sim.scenario.TimelineEntry;
-import wavetank.sim.scenario.WorkloadSpec;
-import wavetank.sim.scenario.topology.LinkRule;
-import wavetank.sim.scenario.topology.ServerConfig;
+import wavetank.sim.model.Action;
+import wavetank.sim.model.ConsumerSpec;
+import wavetank.sim.model.NumericComparison;
+import wavetank.sim.model.NumericComparison.Operator;
+import wavetank.sim.model.Scenario;
+import wavetank.sim.model.StreamSpec;
+import wavetank.sim.model.TimelineEntry;
+import wavetank.sim.model.WorkloadSpec;
+import wavetank.sim.model.topology.LinkRule;
+import wavetank.sim.model.topology.ServerConfig;
 import wavetank.sim.scenario.yaml.Key;
 
 /** Parses a scenario that uses every feature of the format. */

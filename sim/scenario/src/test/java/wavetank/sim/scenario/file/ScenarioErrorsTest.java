@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import wavetank.sim.scenario.ScenarioException;
+import wavetank.sim.model.ScenarioException;
 
 /**
  * Golden test of the parser's error messages. Each case in {@code errors.txt} consists of a snippet, {@code ----}, the

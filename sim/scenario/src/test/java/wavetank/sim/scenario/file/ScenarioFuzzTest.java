@@ -10,8 +10,8 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.Tag;
-import wavetank.sim.scenario.Scenario;
-import wavetank.sim.scenario.ScenarioException;
+import wavetank.sim.model.Scenario;
+import wavetank.sim.model.ScenarioException;
 
 /** Checks that any input yields either a scenario or an error with a valid location. */
 final class ScenarioFuzzTest {

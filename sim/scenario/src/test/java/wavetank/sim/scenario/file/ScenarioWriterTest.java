@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import wavetank.sim.scenario.ConsumerSpec;
-import wavetank.sim.scenario.Scenario;
-import wavetank.sim.scenario.SourceLocation;
-import wavetank.sim.scenario.StreamSpec;
+import wavetank.sim.model.ConsumerSpec;
+import wavetank.sim.model.Scenario;
+import wavetank.sim.model.SourceLocation;
+import wavetank.sim.model.StreamSpec;
 
 /** Checks that written scenarios parse back unchanged. */
 final class ScenarioWriterTest {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import wavetank.sim.scenario.Scenario;
+import wavetank.sim.model.Scenario;
 import wavetank.sim.scenario.phrase.TopologySpecParser;
 
 /** Checks that written topologies parse back unchanged. */

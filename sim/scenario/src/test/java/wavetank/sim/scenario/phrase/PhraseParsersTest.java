@@ -8,16 +8,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import wavetank.sim.scenario.Condition;
-import wavetank.sim.scenario.Expectation;
-import wavetank.sim.scenario.Expectation.CountMetric;
-import wavetank.sim.scenario.GroupRef;
-import wavetank.sim.scenario.NumericComparison;
-import wavetank.sim.scenario.NumericComparison.Operator;
-import wavetank.sim.scenario.Rate;
-import wavetank.sim.scenario.ServerSelector;
-import wavetank.sim.scenario.text.SyntaxException;
-import wavetank.sim.scenario.topology.LatencySpec;
+import wavetank.sim.model.Condition;
+import wavetank.sim.model.Expectation;
+import wavetank.sim.model.Expectation.CountMetric;
+import wavetank.sim.model.GroupRef;
+import wavetank.sim.model.NumericComparison;
+import wavetank.sim.model.NumericComparison.Operator;
+import wavetank.sim.model.Rate;
+import wavetank.sim.model.ServerSelector;
+import wavetank.sim.model.text.SyntaxException;
+import wavetank.sim.model.topology.LatencySpec;
 
 /** Tests of the parsers for selectors, conditions, expectations, templates, latencies, rates and seeds. */
 final class PhraseParsersTest {

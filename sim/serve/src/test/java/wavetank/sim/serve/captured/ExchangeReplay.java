@@ -22,6 +22,7 @@ import wavetank.sim.cluster.SimServer;
 import wavetank.sim.cluster.client.BulkPublisher;
 import wavetank.sim.cluster.client.ResponseListener;
 import wavetank.sim.cluster.client.SimClient;
+import wavetank.sim.model.GroupRef;
 import wavetank.sim.run.ClusterFixture;
 import wavetank.sim.run.RunResources;
 import wavetank.sim.run.captured.CaptureFiles;
@@ -29,7 +30,6 @@ import wavetank.sim.run.captured.CapturedJson;
 import wavetank.sim.run.captured.JsonDiff;
 import wavetank.sim.run.captured.MonitoringPageRequests;
 import wavetank.sim.run.captured.SessionActions;
-import wavetank.sim.scenario.GroupRef;
 import wavetank.sim.serve.RealNatsCli;
 import wavetank.sim.serve.ServedRun;
 

@@ -1,0 +1,136 @@
+package wavetank.sim.harness.invariant;
+
+import static wavetank.core.kernel.Micros.MINUTE;
+import static wavetank.core.kernel.Micros.SECOND;
+
+import java.util.ArrayList;
+import java.util.List;
+import wavetank.sim.check.Invariant;
+import wavetank.sim.cluster.SimServer;
+import wavetank.sim.harness.context.RunContext;
+import wavetank.sim.harness.context.SelectorResolver;
+import wavetank.sim.harness.fault.FaultInjector;
+import wavetank.sim.model.GroupRef;
+import wavetank.sim.model.SettleSpec;
+
+/**
+ * Checks that the cluster converges at the end of a run (the scenario's {@code settle} phase). It undoes the faults,
+ * requires every group to elect a leader ({@link Invariant#L1}) and bring its live replicas up to date
+ * ({@link Invariant#L2}) within a time limit, and then checks the final state of the cluster.
+ */
+public final class ConvergenceCheck {
+    /**
+     * Time limit in µs for electing a leader: enough to detect a stale connection, reconnect, and go through ten failed
+     * election rounds.
+     */
+    private static final long LEADER_TIMEOUT = 182 * SECOND;
+
+    /**
+     * Time limit in µs for catching up, counted from the election. Includes 2 min in case an attempt to take a snapshot
+     * fails and has to be retried.
+     */
+    public static final long CATCH_UP_TIMEOUT = 30 * SECOND + 2 * MINUTE;
+
+    /** Time within which servers remove streams and consumers that are no longer assigned to them. */
+    private static final long CLEANUP_TIMEOUT = MINUTE;
+
+    private final RunContext context;
+    private final SelectorResolver selectors;
+    private final FaultInjector faults;
+    private final ViolationPolicy violationPolicy;
+    private long unexpectedMessageCount;
+
+    public ConvergenceCheck(
+            RunContext context, SelectorResolver selectors, FaultInjector faults, ViolationPolicy violationPolicy) {
+        this.context = context;
+        this.selectors = selectors;
+        this.faults = faults;
+        this.violationPolicy = violationPolicy;
+    }
+
+    /** Returns the number of messages that are stored at the end of the run although no client published them. */
+    public long unexpectedMessageCount() {
+        return unexpectedMessageCount;
+    }
+
+    public void run() {
+        SettleSpec settle = context.scenario().settle();
+        List<SimServer> coreServers =
+                settle.core().map(selectors::resolve).orElse(context.cluster().servers());
+        List<SimServer> excluded = context.cluster().servers().stream()
+                .filter(s -> !coreServers.contains(s))
+                .toList();
+        List<SimServer> down =
+                new ArrayList<>(settle.leaveDown().map(selectors::resolve).orElse(List.of()));
+        faults.undoAll(excluded, down);
+        down.addAll(excluded);
+        violationPolicy.jetStreamChecker().exclude(excluded);
+        for (GroupRef group : context.inspector().allGroups()) {
+            boolean hasLeader =
+                    context.awaitChange(() -> context.inspector().leader(group).isPresent(), LEADER_TIMEOUT);
+            boolean leaderRequired = hasQuorum(group, down);
+            if (!hasLeader && leaderRequired) {
+                reportTimeout(group, Invariant.L1, "a leader within 182 s", down);
+            } else if (hasLeader && !awaitCurrent(group, down)) {
+                reportTimeout(group, Invariant.L2, "all live replicas current within 150 s", down);
+            }
+        }
+        if (violationPolicy.isEnabled()) {
+            context.await(violationPolicy.jetStreamChecker()::hasConverged, CLEANUP_TIMEOUT);
+            unexpectedMessageCount = violationPolicy.jetStreamChecker().checkFinalState();
+        }
+    }
+
+    private void reportTimeout(GroupRef group, Invariant invariant, String expected, List<SimServer> down) {
+        List<String> peerStates = new ArrayList<>();
+        for (SimServer peer : context.inspector().peers(group)) {
+            String state = isExcluded(group, peer, down) || !peer.isRunning()
+                    ? "down"
+                    : context.inspector().isCurrent(group, peer.index()) ? "current" : "not current";
+            peerStates.add(peer.name() + " " + state);
+        }
+        violationPolicy.jetStreamChecker().waiveHaltedReplicas();
+        violationPolicy.report(
+                invariant,
+                context.inspector().raftGroup(group),
+                expected,
+                (invariant == Invariant.L1 ? "none: " : "") + String.join(", ", peerStates));
+    }
+
+    private boolean awaitCurrent(GroupRef group, List<SimServer> down) {
+        return context.await(() -> areLivePeersCurrent(group, down), CATCH_UP_TIMEOUT);
+    }
+
+    private boolean areLivePeersCurrent(GroupRef group, List<SimServer> down) {
+        for (SimServer peer : context.inspector().peers(group)) {
+            boolean singleReplica = context.inspector().peers(group).size() == 1;
+            if (!isExcluded(group, peer, down)
+                    && !singleReplica
+                    && !context.inspector().isCurrent(group, peer.index())) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private boolean hasQuorum(GroupRef group, List<SimServer> down) {
+        List<SimServer> peers = context.inspector().peers(group);
+        long livePeerCount =
+                peers.stream().filter(p -> !isExcluded(group, p, down)).count();
+        return livePeerCount >= peers.size() / 2 + 1;
+    }
+
+    /**
+     * Returns whether the peer is not required to converge: the scenario keeps it stopped or faulty, it was removed
+     * from the cluster, or it is out of storage.
+     */
+    private boolean isExcluded(GroupRef group, SimServer peer, List<SimServer> down) {
+        return down.contains(peer) || wasRemoved(peer) || context.inspector().isOutOfResources(group, peer);
+    }
+
+    /** Returns whether a meta group exists and the server is no longer a member. */
+    private boolean wasRemoved(SimServer peer) {
+        List<SimServer> members = context.inspector().peers(new GroupRef.Meta());
+        return !members.isEmpty() && !members.contains(peer);
+    }
+}

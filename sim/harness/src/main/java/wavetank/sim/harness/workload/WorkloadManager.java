@@ -1,0 +1,99 @@
+package wavetank.sim.harness.workload;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import wavetank.core.api.ApiRequest;
+import wavetank.sim.harness.context.RunContext;
+import wavetank.sim.json.RequestWriter;
+import wavetank.sim.model.Rate;
+import wavetank.sim.model.WorkloadSpec;
+
+/** Starts and stops the workloads of a scenario and aggregates their counters. */
+public final class WorkloadManager {
+    private final RunContext context;
+    private final List<WorkloadDriver> drivers = new ArrayList<>();
+    private final List<PublishWorkload> publishers = new ArrayList<>();
+    private final List<ConsumeWorkload> consumers = new ArrayList<>();
+
+    public WorkloadManager(RunContext context) {
+        this.context = context;
+        for (WorkloadSpec workload : context.scenario().workloads()) {
+            drivers.add(createDriver(workload));
+        }
+    }
+
+    private WorkloadDriver createDriver(WorkloadSpec workload) {
+        if (workload instanceof WorkloadSpec.Publish publish) {
+            PublishWorkload publisher = new PublishWorkload(context, publish);
+            publishers.add(publisher);
+            return publisher;
+        } else if (workload instanceof WorkloadSpec.Consume consume) {
+            ConsumeWorkload consumer = new ConsumeWorkload(context, consume);
+            consumers.add(consumer);
+            return consumer;
+        } else if (workload instanceof WorkloadSpec.Get get) {
+            int clientCount = context.cluster().servers().size();
+            return new PeriodicWorkload(
+                    context, get, get.rate(), clientCount, "reader", new GetMessageOperation(context, get));
+        } else if (workload instanceof WorkloadSpec.DeleteMessages delete) {
+            return new PeriodicWorkload(
+                    context, delete, delete.rate(), 1, "cleaner", new DeleteMessageOperation(context, delete));
+        } else if (workload instanceof WorkloadSpec.Purge purge) {
+            return new PeriodicWorkload(
+                    context, purge, new Rate(1, purge.intervalMicros()), 1, "cleaner", purgeOperation(purge));
+        }
+        throw new AssertionError(workload);
+    }
+
+    private PeriodicWorkload.Operation purgeOperation(WorkloadSpec.Purge purge) {
+        ApiRequester api = new ApiRequester(context);
+        ApiRequest request = new ApiRequest.StreamPurge(0, "", purge.keep());
+        return (client, number) -> api.request(
+                client, "$JS.API.STREAM.PURGE." + purge.stream(), RequestWriter.write(request), response -> {});
+    }
+
+    /** Schedules the configured start and stop of each workload. Call this at the start of the timeline. */
+    public void scheduleAll() {
+        long now = context.cluster().now();
+        for (WorkloadDriver driver : drivers) {
+            WorkloadSpec.Common common = driver.spec().common();
+            context.cluster().loop().at(now + common.fromMicros(), driver::start);
+            common.toMicros().ifPresent(to -> context.cluster().loop().at(now + to, driver::stop));
+        }
+    }
+
+    /** Starts the named workload, or all workloads if {@code name} is empty. */
+    public void start(Optional<String> name) {
+        drivers.stream().filter(driver -> matches(driver.spec(), name)).forEach(WorkloadDriver::start);
+    }
+
+    /** Stops the named workload, or all workloads if {@code name} is empty. */
+    public void stop(Optional<String> name) {
+        drivers.stream().filter(driver -> matches(driver.spec(), name)).forEach(WorkloadDriver::stop);
+    }
+
+    private static boolean matches(WorkloadSpec workload, Optional<String> name) {
+        return name.isEmpty() || name.get().equals(workload.name());
+    }
+
+    public boolean isDone() {
+        return drivers.stream().allMatch(WorkloadDriver::isDone);
+    }
+
+    public List<PublishWorkload> publishers() {
+        return publishers;
+    }
+
+    public long ackedCount() {
+        return publishers.stream().mapToLong(PublishWorkload::ackedCount).sum();
+    }
+
+    public long errorCount() {
+        return publishers.stream().mapToLong(PublishWorkload::errorCount).sum();
+    }
+
+    public long redeliveredCount() {
+        return consumers.stream().mapToLong(ConsumeWorkload::redeliveredCount).sum();
+    }
+}

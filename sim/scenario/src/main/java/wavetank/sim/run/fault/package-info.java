@@ -1,8 +1,0 @@
-/**
- * Injects and undoes faults. {@link wavetank.sim.run.fault.FaultInjector} resolves targets, records each fault, and
- * delegates to one injector each for processes, the network, disks and clocks.
- */
-@NullMarked
-package wavetank.sim.run.fault;
-
-import org.jspecify.annotations.NullMarked;

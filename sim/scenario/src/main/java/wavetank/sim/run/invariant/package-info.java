@@ -1,5 +1,0 @@
-/** Connects the invariant checkers to a run, decides whether a finding fails it, and checks liveness at the end. */
-@NullMarked
-package wavetank.sim.run.invariant;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-package wavetank.sim.scenario;
-
-/** An expectation together with its source text and location. */
-public record DeclaredExpectation(SourceLocation location, String text, Expectation expectation) {}

@@ -1,8 +1,0 @@
-/**
- * The infrastructure that a scenario declares: clusters and servers, server options and versions, accounts, network
- * links and disks. All types are immutable values.
- */
-@NullMarked
-package wavetank.sim.scenario.topology;
-
-import org.jspecify.annotations.NullMarked;
