@@ -60,7 +60,7 @@ final class FaultScheduleRunner {
     private static final List<UnsyncedWritePolicy> UNSYNCED_WRITE_POLICIES = List.of(UnsyncedWritePolicy.values());
     private static final long MAX_UNEVEN_LATENCY = 2 * SECOND;
 
-    private final FaultSchedule schedule;
+    private final RaftFaultSchedule schedule;
     private final Set<Invariant> checkedInvariants;
     private final RaftChecker checker;
     private final RaftSimulation simulation;
@@ -73,16 +73,16 @@ final class FaultScheduleRunner {
     private final boolean[][] cut;
 
     private final boolean[] appliesPaused;
-    private FaultSchedule.NetworkProfile network;
+    private RaftFaultSchedule.NetworkProfile network;
     private double lossRate;
     private boolean dataLost;
     private long lossDrawCount;
 
-    private FaultScheduleRunner(FaultSchedule schedule, Set<Invariant> checkedInvariants) {
+    private FaultScheduleRunner(RaftFaultSchedule schedule, Set<Invariant> checkedInvariants) {
         this.schedule = schedule;
         this.network = schedule.network();
         this.checkedInvariants = checkedInvariants;
-        this.servers = schedule.peers() + FaultSchedule.SPARE_SERVERS;
+        this.servers = schedule.peers() + RaftFaultSchedule.SPARE_SERVERS;
         this.random = new RandomSource(schedule.seed());
         this.cut = new boolean[servers][servers];
         this.appliesPaused = new boolean[servers];
@@ -103,19 +103,19 @@ final class FaultScheduleRunner {
         simulation.setMessageFilter((now, message) ->
                 lossRate > 0 && random.uniformDouble(RandomStream.CLIENT, 0, 0, lossDrawCount++) < lossRate);
         applyNetworkProfile();
-        if (network == FaultSchedule.NetworkProfile.DATAGRAMS) {
+        if (network == RaftFaultSchedule.NetworkProfile.DATAGRAMS) {
             simulation.useDatagrams();
         }
         this.group = simulation.addGroup((1L << schedule.peers()) - 1);
     }
 
     /** Runs the schedule and returns the violations of the first event that had any. */
-    static List<Violation> run(FaultSchedule schedule) {
+    static List<Violation> run(RaftFaultSchedule schedule) {
         return run(schedule, EnumSet.allOf(Invariant.class));
     }
 
     /** Runs the schedule with only the given invariants checked. */
-    static List<Violation> run(FaultSchedule schedule, Set<Invariant> checkedInvariants) {
+    static List<Violation> run(RaftFaultSchedule schedule, Set<Invariant> checkedInvariants) {
         FaultScheduleRunner runner = new FaultScheduleRunner(schedule, checkedInvariants);
         runner.execute();
         return runner.violations;
@@ -146,7 +146,7 @@ final class FaultScheduleRunner {
 
     private void execute() {
         advance(5 * SECOND);
-        for (FaultSchedule.Step step : schedule.steps()) {
+        for (RaftFaultSchedule.Step step : schedule.steps()) {
             applyStep(step);
             group.flush();
             advance(step.millis() * MILLISECOND);
@@ -169,7 +169,7 @@ final class FaultScheduleRunner {
 
     // ---- steps
 
-    private void applyStep(FaultSchedule.Step step) {
+    private void applyStep(RaftFaultSchedule.Step step) {
         int server = step.serverSelector() % servers;
         int otherServer = step.argument() % servers;
         switch (step.kind()) {
@@ -196,7 +196,7 @@ final class FaultScheduleRunner {
         }
     }
 
-    private void applyGroupStep(FaultSchedule.Step step, int server) {
+    private void applyGroupStep(RaftFaultSchedule.Step step, int server) {
         switch (step.kind()) {
             case PROPOSE -> propose(server, step.argument());
             case PROPOSE_ON_ALL_LEADERS -> proposeOnAllLeaders();
@@ -223,7 +223,7 @@ final class FaultScheduleRunner {
         }
     }
 
-    private void applyDiskStep(FaultSchedule.Step step, int server) {
+    private void applyDiskStep(RaftFaultSchedule.Step step, int server) {
         switch (step.kind()) {
             case WIPE -> wipe(server);
             case CORRUPT_SNAPSHOT -> corruptSnapshot(server);
@@ -435,10 +435,10 @@ final class FaultScheduleRunner {
      * force each other to step down for minutes. Real servers do the same (see sim/conformance/membership).
      */
     private boolean convergesOnLan() {
-        if (network == FaultSchedule.NetworkProfile.LAN) {
+        if (network == RaftFaultSchedule.NetworkProfile.LAN) {
             return false;
         }
-        network = FaultSchedule.NetworkProfile.LAN;
+        network = RaftFaultSchedule.NetworkProfile.LAN;
         applyNetworkProfile();
         return runUntil(CATCHUP_TIMEOUT, this::allMembersCaughtUp);
     }

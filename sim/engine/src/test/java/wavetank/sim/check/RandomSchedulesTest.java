@@ -19,8 +19,8 @@ import net.jqwik.api.Tag;
 import net.jqwik.api.Tuple;
 import net.jqwik.api.statistics.Statistics;
 import wavetank.core.raft.RaftProfile;
-import wavetank.sim.check.FaultSchedule.Kind;
-import wavetank.sim.check.FaultSchedule.Step;
+import wavetank.sim.check.RaftFaultSchedule.Kind;
+import wavetank.sim.check.RaftFaultSchedule.Step;
 
 /**
  * Property tests that run groups of 3, 5 and 7 members through at least five virtual minutes of random steps: kills,
@@ -45,26 +45,26 @@ class RandomSchedulesTest {
             Invariant.L2);
 
     @Property(tries = 60, shrinking = ShrinkingMode.BOUNDED)
-    void textbookViolatesNoInvariant(@ForAll("textbookSchedules") FaultSchedule schedule) {
+    void textbookViolatesNoInvariant(@ForAll("textbookSchedules") RaftFaultSchedule schedule) {
         assertThat(FaultScheduleRunner.run(schedule)).isEmpty();
     }
 
     @Property(tries = 60, shrinking = ShrinkingMode.BOUNDED)
     void natsViolatesNoInvariantWithoutDataLossOrMembershipChanges(
-            @ForAll("schedulesWithoutDataLossOrMembershipChanges") FaultSchedule schedule) {
+            @ForAll("schedulesWithoutDataLossOrMembershipChanges") RaftFaultSchedule schedule) {
         assertThat(FaultScheduleRunner.run(schedule)).isEmpty();
     }
 
     @Property(tries = 2_000, shrinking = ShrinkingMode.BOUNDED)
     @Tag("campaign")
-    void textbookViolatesNoInvariantInManySchedules(@ForAll("textbookSchedules") FaultSchedule schedule) {
+    void textbookViolatesNoInvariantInManySchedules(@ForAll("textbookSchedules") RaftFaultSchedule schedule) {
         assertThat(FaultScheduleRunner.run(schedule)).isEmpty();
     }
 
     @Property(tries = 2_000, shrinking = ShrinkingMode.BOUNDED)
     @Tag("campaign")
     void natsViolatesNoInvariantWithoutDataLossOrMembershipChangesInManySchedules(
-            @ForAll("schedulesWithoutDataLossOrMembershipChanges") FaultSchedule schedule) {
+            @ForAll("schedulesWithoutDataLossOrMembershipChanges") RaftFaultSchedule schedule) {
         assertThat(FaultScheduleRunner.run(schedule)).isEmpty();
     }
 
@@ -77,14 +77,14 @@ class RandomSchedulesTest {
      * known defect.
      */
     @Property(tries = 60, shrinking = ShrinkingMode.BOUNDED)
-    void natsShowsOnlyKnownDefectsWithoutDataLoss(@ForAll("schedulesWithoutDataLoss") FaultSchedule schedule) {
+    void natsShowsOnlyKnownDefectsWithoutDataLoss(@ForAll("schedulesWithoutDataLoss") RaftFaultSchedule schedule) {
         assertThat(FaultScheduleRunner.run(schedule)).allMatch(violation -> violation.severity() == Severity.ANOMALY);
     }
 
     @Property(tries = 2_000, shrinking = ShrinkingMode.BOUNDED)
     @Tag("campaign")
     void natsShowsOnlyKnownDefectsWithoutDataLossInManySchedules(
-            @ForAll("schedulesWithoutDataLoss") FaultSchedule schedule) {
+            @ForAll("schedulesWithoutDataLoss") RaftFaultSchedule schedule) {
         List<Violation> violations = FaultScheduleRunner.run(schedule);
         Statistics.collect(firstViolatedInvariant(violations));
         assertThat(violations).allMatch(violation -> violation.severity() == Severity.ANOMALY);
@@ -93,7 +93,7 @@ class RandomSchedulesTest {
 
     @Property(tries = 500, shrinking = ShrinkingMode.BOUNDED)
     @Tag("campaign")
-    void natsShowsOnlyKnownAnomaliesUnderDataLoss(@ForAll("schedulesWithDataLoss") FaultSchedule schedule) {
+    void natsShowsOnlyKnownAnomaliesUnderDataLoss(@ForAll("schedulesWithDataLoss") RaftFaultSchedule schedule) {
         List<Violation> violations = FaultScheduleRunner.run(schedule);
         Statistics.collect(firstViolatedInvariant(violations));
         assertThat(violations).allMatch(violation -> violation.severity() == Severity.ANOMALY);
@@ -102,7 +102,7 @@ class RandomSchedulesTest {
     @Property(tries = 500, shrinking = ShrinkingMode.BOUNDED)
     @Tag("campaign")
     void olderNatsViolatesMoreInvariantsUnderMembershipChanges(
-            @ForAll("olderVersionSchedules") FaultSchedule schedule) {
+            @ForAll("olderVersionSchedules") RaftFaultSchedule schedule) {
         List<Violation> violations = FaultScheduleRunner.run(schedule);
         Statistics.collect(firstViolatedInvariant(violations));
         assertThat(violations).allMatch(violation -> VIOLATED_BY_MEMBERSHIP_CHANGES.contains(violation.invariant()));
@@ -121,8 +121,8 @@ class RandomSchedulesTest {
                 new Step(Kind.PAUSE, 0, 0, 12_586),
                 new Step(Kind.POWER_OFF, 2, 0, 6_373),
                 new Step(Kind.RESUME, 0, 0, 719));
-        assertThat(FaultScheduleRunner.run(
-                        new FaultSchedule(RaftProfile.V2_14_5, 3, 294_171, FaultSchedule.NetworkProfile.SLOW, steps)))
+        assertThat(FaultScheduleRunner.run(new RaftFaultSchedule(
+                        RaftProfile.V2_14_5, 3, 294_171, RaftFaultSchedule.NetworkProfile.SLOW, steps)))
                 .isEmpty();
     }
 
@@ -140,8 +140,8 @@ class RandomSchedulesTest {
                 new Step(Kind.PARTITION, 5, 77, 2_030),
                 new Step(Kind.RESUME, 0, 30, 235),
                 new Step(Kind.HEAL, 5, 91, 2_008));
-        FaultSchedule schedule =
-                new FaultSchedule(RaftProfile.V2_14_5, 5, 40_032, FaultSchedule.NetworkProfile.SLOW, steps);
+        RaftFaultSchedule schedule =
+                new RaftFaultSchedule(RaftProfile.V2_14_5, 5, 40_032, RaftFaultSchedule.NetworkProfile.SLOW, steps);
         assertThat(FaultScheduleRunner.run(schedule)).isEmpty();
     }
 
@@ -165,8 +165,8 @@ class RandomSchedulesTest {
                 new Step(Kind.CORRUPT_SNAPSHOT, 36, 109, 4),
                 new Step(Kind.KILL_LEADER, 53, 34, 42),
                 new Step(Kind.PARTITION, 33, 12, 33));
-        FaultSchedule schedule =
-                new FaultSchedule(RaftProfile.TEXTBOOK, 3, 721_004, FaultSchedule.NetworkProfile.LAN, steps);
+        RaftFaultSchedule schedule =
+                new RaftFaultSchedule(RaftProfile.TEXTBOOK, 3, 721_004, RaftFaultSchedule.NetworkProfile.LAN, steps);
         assertThat(FaultScheduleRunner.run(schedule)).isEmpty();
     }
 
@@ -182,8 +182,8 @@ class RandomSchedulesTest {
                 new Step(Kind.REMOVE, 47, 70, 411),
                 new Step(Kind.ADD, 44, 114, 3_518),
                 new Step(Kind.RESUME, 40, 73, 9_387));
-        FaultSchedule schedule =
-                new FaultSchedule(RaftProfile.V2_14_5, 3, 958_914, FaultSchedule.NetworkProfile.SLOW, steps);
+        RaftFaultSchedule schedule =
+                new RaftFaultSchedule(RaftProfile.V2_14_5, 3, 958_914, RaftFaultSchedule.NetworkProfile.SLOW, steps);
         assertAnomaly(schedule, Invariant.S4);
     }
 
@@ -202,8 +202,8 @@ class RandomSchedulesTest {
                 new Step(Kind.SNAPSHOT, 46, 50, 17),
                 new Step(Kind.PAUSE_APPLY, 62, 39, 3),
                 new Step(Kind.HEAL, 52, 30, 49));
-        FaultSchedule schedule =
-                new FaultSchedule(RaftProfile.V2_14_5, 3, 894_787, FaultSchedule.NetworkProfile.SLOW, steps);
+        RaftFaultSchedule schedule =
+                new RaftFaultSchedule(RaftProfile.V2_14_5, 3, 894_787, RaftFaultSchedule.NetworkProfile.SLOW, steps);
         assertAnomaly(schedule, Invariant.S4);
         assertAnomaly(schedule, Invariant.S8);
     }
@@ -228,12 +228,12 @@ class RandomSchedulesTest {
                 new Step(Kind.LOSE_MESSAGES, 44, 87, 3_774),
                 new Step(Kind.RESUME, 55, 54, 429),
                 new Step(Kind.RESTART, 15, 125, 412));
-        FaultSchedule schedule =
-                new FaultSchedule(RaftProfile.V2_14_5, 3, 490_926, FaultSchedule.NetworkProfile.LAN, steps);
+        RaftFaultSchedule schedule =
+                new RaftFaultSchedule(RaftProfile.V2_14_5, 3, 490_926, RaftFaultSchedule.NetworkProfile.LAN, steps);
         assertThat(FaultScheduleRunner.run(schedule)).isEmpty();
     }
 
-    private static void assertAnomaly(FaultSchedule schedule, Invariant invariant) {
+    private static void assertAnomaly(RaftFaultSchedule schedule, Invariant invariant) {
         assertThat(FaultScheduleRunner.run(schedule, EnumSet.of(invariant)))
                 .extracting(Violation::severity)
                 .as(invariant.name())
@@ -245,31 +245,31 @@ class RandomSchedulesTest {
     }
 
     @Provide
-    Arbitrary<FaultSchedule> textbookSchedules() {
+    Arbitrary<RaftFaultSchedule> textbookSchedules() {
         return schedules(RaftProfile.TEXTBOOK, kind -> true);
     }
 
     @Provide
-    Arbitrary<FaultSchedule> schedulesWithoutDataLossOrMembershipChanges() {
+    Arbitrary<RaftFaultSchedule> schedulesWithoutDataLossOrMembershipChanges() {
         return schedules(RaftProfile.V2_14_5, kind -> !kind.changesMembers() && !kind.losesData());
     }
 
     @Provide
-    Arbitrary<FaultSchedule> schedulesWithoutDataLoss() {
+    Arbitrary<RaftFaultSchedule> schedulesWithoutDataLoss() {
         return schedules(RaftProfile.V2_14_5, kind -> !kind.losesData());
     }
 
     @Provide
-    Arbitrary<FaultSchedule> schedulesWithDataLoss() {
+    Arbitrary<RaftFaultSchedule> schedulesWithDataLoss() {
         return schedules(RaftProfile.V2_14_5, kind -> !kind.changesMembers());
     }
 
     @Provide
-    Arbitrary<FaultSchedule> olderVersionSchedules() {
+    Arbitrary<RaftFaultSchedule> olderVersionSchedules() {
         return schedules(RaftProfile.V2_12_1, kind -> !kind.losesData());
     }
 
-    private static Arbitrary<FaultSchedule> schedules(RaftProfile profile, Predicate<Kind> kinds) {
+    private static Arbitrary<RaftFaultSchedule> schedules(RaftProfile profile, Predicate<Kind> kinds) {
         List<Kind> allowed = Arrays.stream(Kind.values()).filter(kinds).toList();
         Arbitrary<Integer> millis = Arbitraries.oneOf(List.of(
                 Arbitraries.integers().between(0, 50),
@@ -285,9 +285,9 @@ class RandomSchedulesTest {
                         Arbitraries.of(3, 5, 7),
                         Arbitraries.longs().between(0, 1_000_000_000),
                         Arbitraries.frequencyOf(
-                                Tuple.of(4, Arbitraries.just(FaultSchedule.NetworkProfile.LAN)),
-                                Tuple.of(1, Arbitraries.just(FaultSchedule.NetworkProfile.SLOW))),
+                                Tuple.of(4, Arbitraries.just(RaftFaultSchedule.NetworkProfile.LAN)),
+                                Tuple.of(1, Arbitraries.just(RaftFaultSchedule.NetworkProfile.SLOW))),
                         step.list().ofMinSize(20).ofMaxSize(80))
-                .as((peers, seed, network, steps) -> new FaultSchedule(profile, peers, seed, network, steps));
+                .as((peers, seed, network, steps) -> new RaftFaultSchedule(profile, peers, seed, network, steps));
     }
 }

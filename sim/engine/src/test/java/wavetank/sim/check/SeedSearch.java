@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import wavetank.core.raft.RaftProfile;
-import wavetank.sim.check.FaultSchedule.Kind;
+import wavetank.sim.check.RaftFaultSchedule.Kind;
 
 /**
  * A search for a seed whose fault schedule violates a given invariant. It is public because mutation tests invoke it by
@@ -16,22 +16,22 @@ public final class SeedSearch {
     /** The faults and network from which schedules are generated, chosen to provoke particular violations. */
     enum FaultMix {
         /** All process and link faults. */
-        PROCESS_AND_LINK(FaultSchedule.NetworkProfile.LAN, 60),
+        PROCESS_AND_LINK(RaftFaultSchedule.NetworkProfile.LAN, 60),
         /** All process and link faults, with message reordering. */
-        REORDERING(FaultSchedule.NetworkProfile.DATAGRAMS, 60),
+        REORDERING(RaftFaultSchedule.NetworkProfile.DATAGRAMS, 60),
         /** Proposals on leaders that are partitioned or killed and then return. */
-        LEADER_FAILURES(FaultSchedule.NetworkProfile.SLOW, 60),
+        LEADER_FAILURES(RaftFaultSchedule.NetworkProfile.SLOW, 60),
         /** Process and link faults, with membership changes. */
-        MEMBERSHIP_CHANGES(FaultSchedule.NetworkProfile.SLOW, 60),
+        MEMBERSHIP_CHANGES(RaftFaultSchedule.NetworkProfile.SLOW, 60),
         /** Competing candidates on intermittently slow links, with voter restarts. */
-        COMPETING_CANDIDATES(FaultSchedule.NetworkProfile.SLOW, 600),
+        COMPETING_CANDIDATES(RaftFaultSchedule.NetworkProfile.SLOW, 600),
         /** High latencies and leader kills. */
-        HIGH_LATENCY(FaultSchedule.NetworkProfile.UNEVEN, 60);
+        HIGH_LATENCY(RaftFaultSchedule.NetworkProfile.UNEVEN, 60);
 
-        private final FaultSchedule.NetworkProfile network;
+        private final RaftFaultSchedule.NetworkProfile network;
         private final int stepCount;
 
-        FaultMix(FaultSchedule.NetworkProfile network, int stepCount) {
+        FaultMix(RaftFaultSchedule.NetworkProfile network, int stepCount) {
             this.network = network;
             this.stepCount = stepCount;
         }
@@ -52,10 +52,10 @@ public final class SeedSearch {
             };
         }
 
-        FaultSchedule schedule(long seed) {
+        RaftFaultSchedule schedule(long seed) {
             List<Kind> kinds =
                     Arrays.stream(Kind.values()).filter(this::includes).toList();
-            return FaultSchedule.generate(RaftProfile.V2_14_5, seed, network, stepCount, kinds);
+            return RaftFaultSchedule.generate(RaftProfile.V2_14_5, seed, network, stepCount, kinds);
         }
     }
 
@@ -63,7 +63,7 @@ public final class SeedSearch {
     public static long firstSeed(String invariant, String faultMix, long maxSeeds) {
         EnumSet<Invariant> checked = EnumSet.of(Invariant.valueOf(invariant));
         for (long seed = 0; seed < maxSeeds; seed++) {
-            FaultSchedule schedule = FaultMix.valueOf(faultMix).schedule(seed);
+            RaftFaultSchedule schedule = FaultMix.valueOf(faultMix).schedule(seed);
             if (violates(schedule, checked)) {
                 return seed;
             }
@@ -72,7 +72,7 @@ public final class SeedSearch {
     }
 
     /** Returns whether the checker reports a violation. A failed assertion in a node does not count as detection. */
-    private static boolean violates(FaultSchedule schedule, EnumSet<Invariant> checked) {
+    private static boolean violates(RaftFaultSchedule schedule, EnumSet<Invariant> checked) {
         try {
             return !FaultScheduleRunner.run(schedule, checked).isEmpty();
         } catch (AssertionError e) {

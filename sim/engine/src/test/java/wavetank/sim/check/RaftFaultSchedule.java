@@ -11,7 +11,7 @@ import wavetank.core.raft.RaftProfile;
  *
  * @param peers the initial number of members; two spare servers are also started
  */
-record FaultSchedule(RaftProfile profile, int peers, long seed, NetworkProfile network, List<Step> steps) {
+record RaftFaultSchedule(RaftProfile profile, int peers, long seed, NetworkProfile network, List<Step> steps) {
     static final int SPARE_SERVERS = 2;
 
     /** The type of a step. */
@@ -74,12 +74,12 @@ record FaultSchedule(RaftProfile profile, int peers, long seed, NetworkProfile n
      */
     record Step(Kind kind, int serverSelector, int argument, int millis) {}
 
-    FaultSchedule {
+    RaftFaultSchedule {
         steps = List.copyOf(steps);
     }
 
     /** Generates {@code length} steps of the given kinds from a seed. */
-    static FaultSchedule generate(
+    static RaftFaultSchedule generate(
             RaftProfile profile, long seed, NetworkProfile network, int length, List<Kind> kinds) {
         RandomSource random = new RandomSource(seed);
         List<Step> steps = new ArrayList<>();
@@ -92,6 +92,6 @@ record FaultSchedule(RaftProfile profile, int peers, long seed, NetworkProfile n
                     (int) random.below(maxMillis, RandomStream.NEMESIS, i, 4, 0)));
         }
         int peers = new int[] {3, 5, 7}[(int) random.below(3, RandomStream.NEMESIS, -1, 0, 0)];
-        return new FaultSchedule(profile, peers, seed, network, steps);
+        return new RaftFaultSchedule(profile, peers, seed, network, steps);
     }
 }
