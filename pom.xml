@@ -94,12 +94,22 @@
       </dependency>
       <dependency>
         <groupId>io.github.wavetank</groupId>
+        <artifactId>wavetank-testkit</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.github.wavetank</groupId>
         <artifactId>wavetank-natscli</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.github.wavetank</groupId>
         <artifactId>wavetank-scenario</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.github.wavetank</groupId>
+        <artifactId>wavetank-testkit-scenario</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -309,6 +319,31 @@
           <version>3.4.2</version>
         </plugin>
         <plugin>
+          <artifactId>maven-javadoc-plugin</artifactId>
+          <version>3.11.2</version>
+          <configuration>
+            <!-- Checks syntax, HTML and references. Comments need not repeat every parameter in a tag. -->
+            <doclint>all,-missing</doclint>
+            <failOnWarnings>true</failOnWarnings>
+            <quiet>true</quiet>
+            <show>public</show>
+            <use>false</use>
+            <detectOfflineLinks>false</detectOfflineLinks>
+            <additionalJOptions>
+              <option>-J-XX:TieredStopAtLevel=1</option>
+              <option>-J-XX:+UseSerialGC</option>
+            </additionalJOptions>
+          </configuration>
+          <executions>
+            <execution>
+              <id>javadoc</id>
+              <goals>
+                <goal>jar</goal>
+              </goals>
+            </execution>
+          </executions>
+        </plugin>
+        <plugin>
           <artifactId>maven-assembly-plugin</artifactId>
           <version>3.7.1</version>
         </plugin>
@@ -396,6 +431,7 @@
           <java>
             <includes>
               <include>src/*/java/**/*.java</include>
+              <include>sample/src/*/java/**/*.java</include>
             </includes>
             <palantirJavaFormat>
               <version>${palantir.version}</version>
@@ -411,6 +447,18 @@
               <goal>check</goal>
             </goals>
             <phase>validate</phase>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-source-plugin</artifactId>
+        <version>3.3.1</version>
+        <executions>
+          <execution>
+            <id>sources</id>
+            <goals>
+              <goal>jar-no-fork</goal>
+            </goals>
           </execution>
         </executions>
       </plugin>
@@ -449,6 +497,7 @@
       <properties>
         <fast.skipped>true</fast.skipped>
         <slow.groups>campaign</slow.groups>
+        <maven.javadoc.skip>true</maven.javadoc.skip>
       </properties>
     </profile>
     <profile>
@@ -533,6 +582,15 @@
             <executions>
               <execution>
                 <id>architecture</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-source-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>sources</id>
                 <phase>none</phase>
               </execution>
             </executions>

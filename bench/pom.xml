@@ -18,7 +18,17 @@
   <dependencies>
     <dependency>
       <groupId>io.github.wavetank</groupId>
+      <artifactId>wavetank-testkit</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.github.wavetank</groupId>
       <artifactId>wavetank-serve</artifactId>
+    </dependency>
+    <dependency>
+      <!-- Overrides the inherited test scope, which would hide the compile dependency of the kit. -->
+      <groupId>org.assertj</groupId>
+      <artifactId>assertj-core</artifactId>
+      <scope>compile</scope>
     </dependency>
     <dependency>
       <groupId>org.openjdk.jmh</groupId>

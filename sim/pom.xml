@@ -16,8 +16,10 @@
     <module>protocol</module>
     <module>engine</module>
     <module>harness</module>
+    <module>testkit</module>
     <module>natscli</module>
     <module>scenario</module>
+    <module>testkit-scenario</module>
     <module>serve</module>
     <module>cli</module>
   </modules>

@@ -105,6 +105,20 @@
 
   <profiles>
     <profile>
+      <!-- SimArchitectureTest also checks the test kit. The quick profile replaces this one, so ./wavetank does not build the kit. -->
+      <id>architecture</id>
+      <activation>
+        <activeByDefault>true</activeByDefault>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.github.wavetank</groupId>
+          <artifactId>wavetank-testkit-scenario</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
       <!-- ./wavetank runs the distribution unpacked. -->
       <id>quick</id>
       <properties>
