@@ -1,5 +1,8 @@
 package wavetank.sim.harness.context;
 
+import com.google.common.cache.CacheBuilder;
+import com.google.common.cache.CacheLoader;
+import com.google.common.cache.LoadingCache;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -19,9 +22,20 @@ import wavetank.sim.model.topology.ServerConfig;
 import wavetank.sim.model.topology.ServerProfile;
 import wavetank.sim.model.topology.TimingProfile;
 import wavetank.sim.model.topology.Topology;
+import wavetank.sim.net.Latency;
 
 /** Converts the cluster settings of a scenario to the engine's {@link ClusterSpec}. */
 public final class ClusterSpecFactory {
+    private static final int MAX_CACHED_LATENCY_TABLES = 256;
+
+    /**
+     * Latency tables, shared by all runs in the process. A table is immutable, and computing one takes longer than
+     * starting a small cluster.
+     */
+    private static final LoadingCache<LatencySpec, Latency> LATENCY_TABLES = CacheBuilder.newBuilder()
+            .maximumSize(MAX_CACHED_LATENCY_TABLES)
+            .build(CacheLoader.from(ClusterSpecFactory::computeLatencyTable));
+
     private ClusterSpecFactory() {}
 
     public static ClusterSpec create(Scenario scenario, long seed) {
@@ -127,23 +141,27 @@ public final class ClusterSpecFactory {
         return new ClusterSpec.Disk(toLatencyTable(disk.write()), toLatencyTable(disk.fsync()));
     }
 
-    /** Converts a scenario's latency distribution to the table that the engine samples. */
-    public static wavetank.sim.net.Latency toLatencyTable(LatencySpec latency) {
+    /** Returns the table that the engine samples for a scenario's latency distribution. */
+    public static Latency toLatencyTable(LatencySpec latency) {
+        return LATENCY_TABLES.getUnchecked(latency);
+    }
+
+    private static Latency computeLatencyTable(LatencySpec latency) {
         if (latency instanceof LatencySpec.Fixed fixed) {
-            return wavetank.sim.net.Latency.fixed(fixed.micros());
+            return Latency.fixed(fixed.micros());
         }
         if (latency instanceof LatencySpec.Uniform uniform) {
-            return wavetank.sim.net.Latency.uniform(uniform.min(), uniform.max());
+            return Latency.uniform(uniform.min(), uniform.max());
         }
         if (latency instanceof LatencySpec.Normal normal) {
-            return wavetank.sim.net.Latency.normal(normal.mean(), normal.deviation());
+            return Latency.normal(normal.mean(), normal.deviation());
         }
         if (latency instanceof LatencySpec.Exponential exponential) {
-            return wavetank.sim.net.Latency.exponential(exponential.min(), exponential.mean());
+            return Latency.exponential(exponential.min(), exponential.mean());
         }
         if (latency instanceof LatencySpec.Lognormal lognormal) {
-            return wavetank.sim.net.Latency.lognormal(lognormal.median(), lognormal.p99());
+            return Latency.lognormal(lognormal.median(), lognormal.p99());
         }
-        return wavetank.sim.net.Latency.quantiles(((LatencySpec.Quantiles) latency).micros());
+        return Latency.quantiles(((LatencySpec.Quantiles) latency).micros());
     }
 }
