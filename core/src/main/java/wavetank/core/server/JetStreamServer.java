@@ -10,6 +10,8 @@ import wavetank.core.api.common.ClientInfo;
 import wavetank.core.api.common.Headers;
 import wavetank.core.api.common.Payload;
 import wavetank.core.api.monitor.DataStats;
+import wavetank.core.api.monitor.JetStreamConfig;
+import wavetank.core.api.monitor.JetStreamUsage;
 import wavetank.core.api.monitor.ServerInfo;
 import wavetank.core.consumer.Acknowledgment;
 import wavetank.core.kernel.RandomSource;
@@ -67,6 +69,7 @@ public final class JetStreamServer {
     private final NodeRegistry nodes;
     private final TransferSubjects transferSubjects = new TransferSubjects();
     private final StatszScheduler statsz;
+    private final String statszSubject;
 
     private final ReplicaRegistry replicas;
     private final AccountUsageTracker usage;
@@ -104,6 +107,7 @@ public final class JetStreamServer {
             RandomSource random,
             ServerRuntime runtime) {
         this.spec = spec;
+        this.statszSubject = "$SYS.SERVER." + spec.id() + ".STATSZ";
         this.runtime = runtime;
         this.advisories = new AdvisoryPublisher(spec, runtime, clock, random);
         this.env = new ServerContext(spec.index(), runtime, clock, random, advisories.auditingOutbox());
@@ -384,20 +388,21 @@ public final class JetStreamServer {
 
     private void sendStatsz() {
         boolean jetStreamEnabled = meta.memberOrNull() != null;
+        JetStreamConfig config = reporter.config(false);
+        JetStreamUsage stats = reporter.usage();
         SystemMessage.Statsz report = new SystemMessage.Statsz(
                 spec.name(),
                 spec.id(),
                 spec.cluster(),
                 spec.tags(),
-                jetStreamEnabled ? reporter.config(false) : null,
-                jetStreamEnabled ? reporter.usage() : null);
-        nodes.updateSelf(spec, reporter.config(false), reporter.usage(), env.now());
+                jetStreamEnabled ? config : null,
+                jetStreamEnabled ? stats : null);
+        nodes.updateSelf(spec, config, stats, env.now());
         runtime.broadcast(report);
-        String subject = "$SYS.SERVER." + spec.id() + ".STATSZ";
-        if (runtime.hasInterest(AccountConfig.SYSTEM_ACCOUNT, subject)) {
+        if (runtime.hasInterest(AccountConfig.SYSTEM_ACCOUNT, statszSubject)) {
             runtime.publish(
                     AccountConfig.SYSTEM_ACCOUNT,
-                    subject,
+                    statszSubject,
                     new ApiResponse.Statsz(reporter.nextServerInfo(), reporter.stats()));
         }
     }

@@ -71,9 +71,12 @@ public final class AccountUsageTracker {
     }
 
     private SortedMap<String, Long> bytesByAccount(Storage storage) {
-        return storage == Storage.FILE && isAwaitingAssignments()
-                ? server.disk().bytesByAccount()
-                : replicas.bytesByAccount(storage);
+        return isCountedFromDisk(storage) ? server.disk().bytesByAccount() : replicas.bytesByAccount(storage);
+    }
+
+    /** Returns whether usage must be read from the disk, because the replicas that count it do not exist yet. */
+    private boolean isCountedFromDisk(Storage storage) {
+        return storage == Storage.FILE && isAwaitingAssignments();
     }
 
     private boolean isAwaitingAssignments() {
@@ -96,9 +99,7 @@ public final class AccountUsageTracker {
 
     /** Returns the bytes stored on this server by all accounts. */
     public long localBytes(Storage storage) {
-        return bytesByAccount(storage).values().stream()
-                .mapToLong(Long::longValue)
-                .sum();
+        return isCountedFromDisk(storage) ? server.disk().summary().bytes() : replicas.totalBytes(storage);
     }
 
     /** Returns the bytes stored by an account on all servers. */

@@ -215,6 +215,15 @@ public final class ReplicaRegistry {
         return bytes;
     }
 
+    /** Returns the bytes stored on this server by all accounts. */
+    long totalBytes(Storage storage) {
+        long total = 0;
+        for (StorageUsage stored : usageByAccount(storage).values()) {
+            total += stored.totalBytes();
+        }
+        return total;
+    }
+
     private SortedMap<String, StorageUsage> usageByAccount(Storage storage) {
         return storage == Storage.FILE ? fileUsage : memoryUsage;
     }

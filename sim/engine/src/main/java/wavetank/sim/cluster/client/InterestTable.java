@@ -128,10 +128,11 @@ public final class InterestTable {
      * local interest.
      */
     public void onRouteConnected(int other) {
-        List<RemoteInterest> stale = remoteSubscribers.keySet().stream()
-                .filter(remote -> remote.server() == other)
-                .toList();
-        stale.forEach(remote -> onRemoteInterest(remote, false));
+        for (RemoteInterest remote : List.copyOf(remoteSubscribers.keySet())) {
+            if (remote.server() == other) {
+                onRemoteInterest(remote, false);
+            }
+        }
         localCounts.keySet().forEach(interest -> propagate(other, interest, true));
         onRouteChange();
     }

@@ -435,8 +435,12 @@ public final class FaultInjector {
 
     /** Returns whether any fault is active or any server is not up. */
     public boolean hasActiveFaultOrDownServer() {
-        return applied.stream().anyMatch(AppliedFault::isActive)
-                || cluster.servers().stream().anyMatch(s -> s.state() != ServerState.UP);
+        for (SimServer server : cluster.servers()) {
+            if (server.state() != ServerState.UP) {
+                return true;
+            }
+        }
+        return !applied.isEmpty() && applied.stream().anyMatch(AppliedFault::isActive);
     }
 
     /** Returns whether any clock fault has been injected. */
