@@ -29,6 +29,12 @@ public interface StreamListener {
     /** Called after a single message is deleted explicitly or by a limit. */
     void onRemoved(StreamNode stream, StoredMessage message);
 
+    /**
+     * Called for each message that the replica removes on purpose: because of a limit, its age, a purge, a deletion, a
+     * rollup or the retention policy. It is not called for the gaps that the replica copies from a snapshot.
+     */
+    void onDiscarded(StreamNode stream, StoredMessage message);
+
     /** Called after a purge of the subjects that match {@code filter}; an empty filter means all subjects. */
     void onPurged(StreamNode stream, String filter, PurgeResult purged);
 

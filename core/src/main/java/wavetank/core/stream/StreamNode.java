@@ -80,6 +80,9 @@ public final class StreamNode implements StateMachine, StreamCatchupReceiver.Rep
     /** Whether the replica is permanently {@link #outOfSync}. */
     private boolean halted;
 
+    /** Whether the removals in progress are not reported to {@link StreamListener#onDiscarded}. */
+    private boolean isRemovalUnintended;
+
     public StreamNode(
             ServerContext env,
             String account,
@@ -109,6 +112,11 @@ public final class StreamNode implements StateMachine, StreamCatchupReceiver.Rep
         duplicates.update(config);
         duplicates.rebuild(store, env.wallMicros());
         store.setRemovalListener(message -> listener.onRemoved(this, message));
+        store.setDiscardListener(message -> {
+            if (!isRemovalUnintended) {
+                listener.onDiscarded(this, message);
+            }
+        });
         expirer.arm();
     }
 
@@ -392,7 +400,8 @@ public final class StreamNode implements StateMachine, StreamCatchupReceiver.Rep
         if (raft != null && seq > store.lastSeq() && raft.view().profile().rejectsNoOpDeletes()) {
             env.outbox().reply(reply, removals.deleteFailure(seq));
         } else {
-            submit(new StreamOp.DeleteMessage(seq, noErase, reply));
+            boolean isPremature = seq > Math.max(store.lastSeq(), clseq - clfs);
+            submit(new StreamOp.DeleteMessage(seq, noErase, reply, isPremature));
         }
     }
 
@@ -449,7 +458,10 @@ public final class StreamNode implements StateMachine, StreamCatchupReceiver.Rep
         } else if (op instanceof StreamOp.Purge purge) {
             removals.apply(purge);
         } else if (op instanceof StreamOp.DeleteMessage delete) {
+            // A premature deletion finds a message only when the log is replayed. No client asked to delete that one.
+            isRemovalUnintended = delete.isPremature();
             removals.apply(delete);
+            isRemovalUnintended = false;
         } else if (op instanceof StreamOp.Skip skip) {
             store.skipTo(skip.to());
         } else if (op instanceof StreamOp.ReadBarrier barrier) {
@@ -580,12 +592,14 @@ public final class StreamNode implements StateMachine, StreamCatchupReceiver.Rep
      */
     private void restore(StreamSnapshot snapshot, long index) {
         clfs = snapshot.clfs();
+        isRemovalUnintended = true; // the snapshot's gaps include any messages that its author has lost
         if (snapshot.firstSeq() > store.firstSeq()) {
             store.compact(Math.min(snapshot.firstSeq(), store.lastSeq() + 1));
         }
         for (long seq : snapshot.deleted()) {
             store.remove(seq);
         }
+        isRemovalUnintended = false;
         listener.onRemoved(this);
         if (store.lastSeq() >= snapshot.lastSeq() || member == null) {
             return;

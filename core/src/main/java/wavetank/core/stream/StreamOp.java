@@ -81,7 +81,12 @@ public sealed interface StreamOp extends Operation {
         }
     }
 
-    record DeleteMessage(long seq, boolean noErase, Inbox reply) implements StreamOp {
+    /**
+     * The deletion of one message.
+     *
+     * @param isPremature whether no message had this sequence when the deletion was proposed; not part of the encoding
+     */
+    record DeleteMessage(long seq, boolean noErase, Inbox reply, boolean isPremature) implements StreamOp {
         @Override
         public int size() {
             return 60;

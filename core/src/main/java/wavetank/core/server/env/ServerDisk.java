@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -80,6 +81,16 @@ public final class ServerDisk {
 
         public StreamStore store() {
             return store;
+        }
+
+        /** Returns the stream's creation time and the name of its Raft group. */
+        public AssetIdentity identity() {
+            return identity;
+        }
+
+        /** Returns a test for the sequences that a starting process would drop because they are corrupt. */
+        public LongPredicate unreadableSequences() {
+            return blockCorruption.unreadableSequences(store, hasValidIndex);
         }
 
         /**

@@ -10,7 +10,9 @@ import wavetank.core.kernel.Scheduler;
 import wavetank.core.raft.LogLevel;
 import wavetank.core.raft.RaftHost;
 import wavetank.core.raft.RaftProfile;
+import wavetank.core.stream.StreamNode;
 import wavetank.core.stream.schedule.CronEvaluator;
+import wavetank.core.stream.store.StoredMessage;
 
 /**
  * The services that the simulator provides to one server: timers, client messaging, Raft nodes and messaging to other
@@ -31,6 +33,12 @@ public interface ServerRuntime extends Scheduler, Outbox, RaftHost {
 
     /** Publishes a delivery for a mirror or source to any client subscribed to the deliver subject. */
     void onSourceDelivery(String account, String deliverSubject, Delivery delivery);
+
+    /** Reports that a replica has removed a message on purpose. This has no effect on the simulation. */
+    void onMessageDiscarded(StreamNode replica, StoredMessage message);
+
+    /** Reports that a replica has been loaded from a backup. This has no effect on the simulation. */
+    void onStreamRestored(StreamNode replica);
 
     /** Returns the codec for stream backups. */
     BackupFormat backupFormat();

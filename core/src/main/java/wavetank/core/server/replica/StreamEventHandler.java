@@ -149,6 +149,11 @@ final class StreamEventHandler implements StreamListener {
     }
 
     @Override
+    public void onDiscarded(StreamNode node, StoredMessage message) {
+        server.runtime().onMessageDiscarded(node, message);
+    }
+
+    @Override
     public void onPurged(StreamNode node, String filter, PurgeResult purged) {
         HostedStream hosted = replicas.stream(node.account(), node.name());
         if (hosted != null) {

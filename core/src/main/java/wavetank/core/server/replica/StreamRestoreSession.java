@@ -211,6 +211,7 @@ final class StreamRestoreSession implements StateMachine {
                 .store()
                 .restore(backup.messages(), backup.lastSeq(), backup.lastTimeMicros());
         HostedStream hosted = factory.open(assignment);
+        server.runtime().onStreamRestored(hosted.node);
         hosted.restoredCreationTime = ApiTime.isZero(backup.created()) ? null : backup.created();
         publishCompleteAdvisory();
         server.responder()

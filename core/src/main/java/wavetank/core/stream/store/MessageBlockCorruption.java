@@ -3,6 +3,7 @@ package wavetank.core.stream.store;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.DoubleSupplier;
+import java.util.function.LongPredicate;
 import wavetank.core.api.stream.Retention;
 import wavetank.core.raft.storage.FileCorruption;
 
@@ -62,6 +63,22 @@ public final class MessageBlockCorruption {
      */
     public long recover(StreamStore store, boolean hasValidIndex) {
         long lost = 0;
+        for (Block range : unreadableRanges(store, hasValidIndex)) {
+            lost += store.dropCorruptRange(range.first, range.last);
+        }
+        corruptRecords.clear();
+        return lost;
+    }
+
+    /** Returns a test for the sequences that {@link #recover} would drop. It does not change the store. */
+    public LongPredicate unreadableSequences(StreamStore store, boolean hasValidIndex) {
+        List<Block> ranges = unreadableRanges(store, hasValidIndex);
+        return seq -> ranges.stream().anyMatch(range -> seq >= range.first && seq <= range.last);
+    }
+
+    /** Returns, for each corrupt block, the part from its first unreadable record to its end. */
+    private List<Block> unreadableRanges(StreamStore store, boolean hasValidIndex) {
+        List<Block> ranges = new ArrayList<>();
         for (Block block : corruptRecords.isEmpty() ? List.<Block>of() : blocks(store)) {
             long truncateAt = Long.MAX_VALUE;
             for (CorruptRecord record : corruptRecords) {
@@ -70,11 +87,10 @@ public final class MessageBlockCorruption {
                 truncateAt = isDetected ? Math.min(truncateAt, record.seq) : truncateAt;
             }
             if (truncateAt <= block.last) {
-                lost += store.dropCorruptRange(truncateAt, block.last);
+                ranges.add(new Block(store, truncateAt, block.last));
             }
         }
-        corruptRecords.clear();
-        return lost;
+        return ranges;
     }
 
     /** Derives the block boundaries, assuming that the stored messages were written consecutively. */

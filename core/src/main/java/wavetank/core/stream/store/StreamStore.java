@@ -51,6 +51,9 @@ public final class StreamStore {
     /** Listener for individually removed messages. */
     private Consumer<StoredMessage> removalListener = message -> {};
 
+    /** Listener for all removed messages, except those that a crash or corruption takes away. */
+    private Consumer<StoredMessage> discardListener = message -> {};
+
     /** Undo log for crashes; null for a memory store. */
     private @Nullable StoreJournal journal;
 
@@ -75,6 +78,14 @@ public final class StreamStore {
     /** Sets the listener for individually removed messages. Purges and compactions do not notify it. */
     public void setRemovalListener(Consumer<StoredMessage> listener) {
         removalListener = listener;
+    }
+
+    /**
+     * Sets the listener for all removed messages, including those of purges and compactions. Crashes and corruption do
+     * not notify it. It must not modify the store.
+     */
+    public void setDiscardListener(Consumer<StoredMessage> listener) {
+        discardListener = listener;
     }
 
     public StreamConfig config() {
@@ -200,6 +211,7 @@ public final class StreamStore {
         if (seq == firstSeq) {
             advanceFirstSeq();
         }
+        discardListener.accept(message);
     }
 
     /**

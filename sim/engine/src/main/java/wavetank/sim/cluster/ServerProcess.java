@@ -20,7 +20,9 @@ import wavetank.core.raft.storage.RaftStorage;
 import wavetank.core.server.JetStreamServer;
 import wavetank.core.server.env.ServerRuntime;
 import wavetank.core.server.env.SystemMessage;
+import wavetank.core.stream.StreamNode;
 import wavetank.core.stream.schedule.CronEvaluator;
+import wavetank.core.stream.store.StoredMessage;
 import wavetank.sim.backup.BackupArchive;
 import wavetank.sim.cluster.client.ConnectionRegistry;
 import wavetank.sim.cluster.client.SourceTrafficPublisher;
@@ -252,6 +254,16 @@ final class ServerProcess implements ServerRuntime {
     @Override
     public void log(LogLevel level, String line) {
         runtime.observer().onLog(now(), host.name(), level, line);
+    }
+
+    @Override
+    public void onMessageDiscarded(StreamNode replica, StoredMessage message) {
+        runtime.observer().onMessageDiscarded(replica, message);
+    }
+
+    @Override
+    public void onStreamRestored(StreamNode replica) {
+        runtime.observer().onStreamRestored(now(), replica);
     }
 
     // ---- Raft

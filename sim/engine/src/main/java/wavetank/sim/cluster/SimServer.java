@@ -9,6 +9,7 @@ import wavetank.core.kernel.RandomStream;
 import wavetank.core.kernel.WallClock;
 import wavetank.core.raft.LogLevel;
 import wavetank.core.raft.RaftProfile;
+import wavetank.core.raft.log.Operation;
 import wavetank.core.raft.storage.RaftStorage;
 import wavetank.core.raft.storage.SyncSchedule;
 import wavetank.core.raft.storage.UnsyncedWritePolicy;
@@ -99,6 +100,25 @@ public final class SimServer extends Host {
 
     ServerDisk disk() {
         return disk;
+    }
+
+    /**
+     * Returns the files of the stream with this name, or null. They are available even if no process is running, and
+     * must not be modified.
+     */
+    public ServerDisk.@Nullable StreamFiles streamFiles(String account, String stream) {
+        return disk.streams().get(ServerDisk.key(account, stream));
+    }
+
+    /** Passes each operation in the group's log to {@code action}, up to the first unreadable entry. */
+    public void forEachLoggedOperation(String group, Consumer<Operation> action) {
+        RaftStorage storage = storage(group);
+        if (storage != null) {
+            long unreadable = isRunning() ? 0 : storage.firstUnreadableIndex();
+            for (long index = storage.firstIndex(); index <= storage.lastIndex() && index != unreadable; index++) {
+                storage.log().entriesAt(index).forEachOperation(action);
+            }
+        }
     }
 
     // ---- lifecycle

@@ -11,6 +11,8 @@ import wavetank.core.raft.Message;
 import wavetank.core.raft.RaftView;
 import wavetank.core.raft.StateMachine;
 import wavetank.core.raft.log.EntryBatch;
+import wavetank.core.stream.StreamNode;
+import wavetank.core.stream.store.StoredMessage;
 import wavetank.sim.cluster.ClusterObserver;
 import wavetank.sim.cluster.client.SimClient;
 import wavetank.sim.cluster.host.ServerState;
@@ -125,6 +127,20 @@ public final class CompositeObserver implements ClusterObserver {
     public void onDeliverySent(long now, int server, String account, Delivery message) {
         for (ClusterObserver observer : observers) {
             observer.onDeliverySent(now, server, account, message);
+        }
+    }
+
+    @Override
+    public void onMessageDiscarded(StreamNode replica, StoredMessage message) {
+        for (ClusterObserver observer : observers) {
+            observer.onMessageDiscarded(replica, message);
+        }
+    }
+
+    @Override
+    public void onStreamRestored(long now, StreamNode replica) {
+        for (ClusterObserver observer : observers) {
+            observer.onStreamRestored(now, replica);
         }
     }
 

@@ -30,6 +30,8 @@ import wavetank.sim.harness.fault.FaultScheduler;
 import wavetank.sim.harness.fault.LinkConfigurer;
 import wavetank.sim.harness.invariant.Anomaly;
 import wavetank.sim.harness.invariant.ConvergenceCheck;
+import wavetank.sim.harness.invariant.MessageAudit;
+import wavetank.sim.harness.invariant.MessageLedger;
 import wavetank.sim.harness.invariant.ProgressCheck;
 import wavetank.sim.harness.invariant.ViolationException;
 import wavetank.sim.harness.invariant.ViolationPolicy;
@@ -75,7 +77,7 @@ public final class ScenarioRun {
     private static final long DEFAULT_TIME_AFTER_TIMELINE_MICROS = 30 * SECOND;
 
     /** Totals for the run's result. {@code time} is in µs since the start of the timeline. */
-    private record RunTotals(long time, long eventCount, long acked, long digest) {}
+    private record RunTotals(long time, long eventCount, long acked, long lost, long digest) {}
 
     private final Scenario scenario;
     private final long seed;
@@ -90,6 +92,7 @@ public final class ScenarioRun {
     private final ExpectationEvaluator expectations;
     private final TimelineExecutor timeline;
     private final ViolationPolicy violationPolicy;
+    private final MessageLedger ledger;
     private final ConvergenceCheck convergenceCheck;
     private final ClusterObserver baseObserver;
     private Runnable afterEachEvent;
@@ -131,18 +134,10 @@ public final class ScenarioRun {
         this.faults = new FaultInjector(context, selectors, output);
         this.commands = new CommandRunner(context, style, output);
         this.violationPolicy = new ViolationPolicy(context, faults, checksEnabled);
+        this.ledger = new MessageLedger(context);
         PubAckRecorder pubAcks = new PubAckRecorder();
         this.expectations = new ExpectationEvaluator(
-                context,
-                selectors,
-                conditions,
-                commands,
-                workloads,
-                faults,
-                eventLogger,
-                pubAcks,
-                violationPolicy.jetStreamChecker(),
-                output);
+                context, selectors, conditions, commands, workloads, faults, eventLogger, pubAcks, ledger, output);
         this.timeline = new TimelineExecutor(
                 context,
                 selectors,
@@ -164,18 +159,17 @@ public final class ScenarioRun {
         }
     }
 
-    /**
-     * Creates the observers that every run has. The JetStream checker is needed even when checks are disabled: it
-     * tracks which messages were removed legitimately, so that they are not counted as lost.
-     */
+    /** Creates the observers that every run has. */
     private ClusterObserver createBaseObserver(PubAckRecorder pubAcks) {
-        if (checksEnabled) {
-            return new CompositeObserver(
-                    eventLogger, pubAcks, violationPolicy.raftChecker(), violationPolicy.jetStreamChecker());
-        }
-        return workloads.publishers().isEmpty()
-                ? new CompositeObserver(eventLogger, pubAcks)
-                : new CompositeObserver(eventLogger, pubAcks, violationPolicy.jetStreamChecker());
+        return checksEnabled
+                ? new CompositeObserver(
+                        ledger, eventLogger, pubAcks, violationPolicy.raftChecker(), violationPolicy.jetStreamChecker())
+                : new CompositeObserver(ledger, eventLogger, pubAcks);
+    }
+
+    /** Returns the lost and unavailable messages as of now. */
+    public MessageAudit auditMessages() {
+        return ledger.audit();
     }
 
     /** Records elections so that {@code explain} can describe them. Call before the run starts. */
@@ -354,6 +348,7 @@ public final class ScenarioRun {
                 context.time(),
                 cluster().loop().eventCount(),
                 workloads.ackedCount(),
+                ledger.audit().lost(),
                 cluster().digest());
     }
 
@@ -677,7 +672,7 @@ public final class ScenarioRun {
                 totals.eventCount(),
                 faults.applied().size(),
                 totals.acked(),
-                expectations.lostCount(),
+                totals.lost(),
                 convergenceCheck.unexpectedMessageCount(),
                 totals.digest(),
                 anomalies,

@@ -68,19 +68,6 @@ public final class JetStreamChecker implements ClusterObserver {
     }
 
     /**
-     * Returns whether the replica lacks a message that no limit, purge, delete or retention policy can have removed.
-     * For an acknowledged message, this violates "acknowledged messages survive" (D2).
-     */
-    public boolean isMissing(StreamNode replica, long seq) {
-        return streams.isMissing(replica, seq);
-    }
-
-    /** Returns whether a client has requested the deletion of the stream. */
-    public boolean isDeletionRequested(String account, String stream) {
-        return meta.isDeletionRequested(account, stream);
-    }
-
-    /**
      * Checks the invariants that hold once faults are healed, clients are idle and all replicas have caught up.
      *
      * @return the number of stored messages that no client published

@@ -38,9 +38,6 @@ final class MetaInvariants implements ClusterObserver {
 
     static final String META_GROUP = MetaGroupFaults.META;
 
-    private static final String STREAM_DELETE_PREFIX = "$JS.API.STREAM.DELETE.";
-    private static final String ACCOUNT_PURGE_PREFIX = "$JS.API.ACCOUNT.PURGE.";
-
     /** Number of states retained for comparison with other servers. */
     private static final int MAX_RETAINED_STATES = 64;
 
@@ -69,8 +66,7 @@ final class MetaInvariants implements ClusterObserver {
 
     private long lastIndex;
 
-    /** Streams (by account and name) and accounts for which a client has requested deletion. */
-    private final Set<String> deletionRequests = new HashSet<>();
+    private final DeletionRequests deletionRequests = new DeletionRequests();
 
     /** Deleted streams, by account, name and creation time. */
     private final Set<String> deletedStreams = new HashSet<>();
@@ -84,11 +80,7 @@ final class MetaInvariants implements ClusterObserver {
 
     @Override
     public void onRequest(long now, SimClient client, long request, String subject, Headers headers, Payload payload) {
-        if (subject.startsWith(STREAM_DELETE_PREFIX)) {
-            deletionRequests.add(client.account() + " > " + subject.substring(STREAM_DELETE_PREFIX.length()));
-        } else if (subject.startsWith(ACCOUNT_PURGE_PREFIX)) {
-            deletionRequests.add(subject.substring(ACCOUNT_PURGE_PREFIX.length()));
-        }
+        deletionRequests.onRequest(client.account(), subject);
     }
 
     // ---- meta log
@@ -175,12 +167,7 @@ final class MetaInvariants implements ClusterObserver {
     }
 
     private boolean isDeletionRequested(StreamAssignment stream) {
-        return isDeletionRequested(stream.account(), stream.name());
-    }
-
-    /** Returns whether a client has requested the deletion of the stream. */
-    boolean isDeletionRequested(String account, String stream) {
-        return deletionRequests.contains(account + " > " + stream) || deletionRequests.contains(account);
+        return deletionRequests.contains(stream.account(), stream.name());
     }
 
     private void reportUnrequestedDeletion(StreamAssignment stream, List<Integer> servers, String actual) {

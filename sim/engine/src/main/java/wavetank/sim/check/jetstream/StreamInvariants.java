@@ -242,12 +242,6 @@ final class StreamInvariants implements ClusterObserver {
         return history != null && history.hasRemovals();
     }
 
-    /** See {@link StreamHistory#isMissing}. */
-    boolean isMissing(StreamNode replica, long seq) {
-        StreamHistory history = histories.get(replica.account() + " > " + replica.name());
-        return history == null || history.isMissing(replica, seq);
-    }
-
     private StreamHistory history(int server, String group, StreamNode node) {
         StreamHistory existing = historiesByGroup.get(group);
         if (existing != null) {

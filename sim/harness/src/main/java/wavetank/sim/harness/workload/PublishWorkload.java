@@ -18,17 +18,8 @@ import wavetank.sim.harness.context.RunContext;
 import wavetank.sim.json.ResponseReader;
 import wavetank.sim.model.WorkloadSpec;
 
-/** A workload that publishes at a fixed rate, retries on failure, and records which messages were acknowledged. */
+/** A workload that publishes at a fixed rate, retries on failure, and counts acknowledgments and errors. */
 public final class PublishWorkload implements WorkloadDriver {
-    /**
-     * An acknowledged message.
-     *
-     * @param id value of its {@code Nats-Msg-Id} header
-     * @param seq stream sequence in the PubAck
-     * @param at virtual time (µs) at which the PubAck arrived
-     */
-    public record AckedMessage(String id, String stream, long seq, long at) {}
-
     private static final long RETRY_DELAY = 250 * MILLISECOND;
 
     /** One publishing client. Publisher k first connects to server k modulo the number of servers. */
@@ -153,15 +144,10 @@ public final class PublishWorkload implements WorkloadDriver {
                 return;
             }
             ApiResponse response = ResponseReader.read(payload);
-            if (response instanceof ApiResponse.PubAck ack) {
+            if (response instanceof ApiResponse.PubAck) {
                 finished = true;
                 inFlightCount--;
                 cancelRequest();
-                acked.add(new AckedMessage(
-                        spec.name() + "-" + id,
-                        ack.stream(),
-                        ack.seq(),
-                        context.cluster().now()));
                 latencies.add(context.cluster().now() - firstSentAt);
             } else {
                 retryOrFail();
@@ -179,7 +165,6 @@ public final class PublishWorkload implements WorkloadDriver {
     private final RunContext context;
     private final WorkloadSpec.Publish spec;
     private final List<Publisher> publishers = new ArrayList<>();
-    private final List<AckedMessage> acked = new ArrayList<>();
     private final LongList latencies = new LongArrayList();
     private boolean running;
     private boolean everStarted;
@@ -226,15 +211,11 @@ public final class PublishWorkload implements WorkloadDriver {
     }
 
     long ackedCount() {
-        return acked.size();
+        return latencies.size();
     }
 
     long errorCount() {
         return errorCount;
-    }
-
-    public List<AckedMessage> ackedMessages() {
-        return acked;
     }
 
     /** Returns the times in µs from first attempt to PubAck, in order of acknowledgment. */

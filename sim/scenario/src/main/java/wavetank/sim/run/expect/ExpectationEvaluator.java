@@ -15,7 +15,6 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import wavetank.core.stream.StreamNode;
-import wavetank.sim.check.jetstream.JetStreamChecker;
 import wavetank.sim.cluster.SimServer;
 import wavetank.sim.harness.ConditionEvaluator;
 import wavetank.sim.harness.context.ClusterEventLogger;
@@ -24,7 +23,7 @@ import wavetank.sim.harness.context.SelectorResolver;
 import wavetank.sim.harness.fault.AppliedFault;
 import wavetank.sim.harness.fault.FaultInjector;
 import wavetank.sim.harness.invariant.ConvergenceCheck;
-import wavetank.sim.harness.invariant.LostMessageFinder;
+import wavetank.sim.harness.invariant.MessageLedger;
 import wavetank.sim.harness.workload.WorkloadManager;
 import wavetank.sim.model.DeclaredExpectation;
 import wavetank.sim.model.Expectation;
@@ -54,7 +53,7 @@ public final class ExpectationEvaluator {
     private final FaultInjector faults;
     private final ClusterEventLogger eventLogger;
     private final PubAckRecorder pubAcks;
-    private final LostMessageFinder lostMessages;
+    private final MessageLedger ledger;
     private final RunOutput output;
     private final List<RunResult.Outcome> outcomes = new ArrayList<>();
 
@@ -78,7 +77,7 @@ public final class ExpectationEvaluator {
             FaultInjector faults,
             ClusterEventLogger eventLogger,
             PubAckRecorder pubAcks,
-            JetStreamChecker checker,
+            MessageLedger ledger,
             RunOutput output) {
         this.context = context;
         this.selectors = selectors;
@@ -88,7 +87,7 @@ public final class ExpectationEvaluator {
         this.faults = faults;
         this.eventLogger = eventLogger;
         this.pubAcks = pubAcks;
-        this.lostMessages = new LostMessageFinder(context, workloads, checker);
+        this.ledger = ledger;
         this.output = output;
     }
 
@@ -182,20 +181,12 @@ public final class ExpectationEvaluator {
 
     private long countOf(Expectation.CountMetric metric) {
         return switch (metric) {
-            case LOST -> lostCount();
+            case LOST -> ledger.audit().lost();
             case PUBLISH_ERRORS -> workloads.errorCount();
             case ACKED -> workloads.ackedCount();
             case REDELIVERED -> workloads.redeliveredCount();
             case ELECTIONS -> eventLogger.elections().size();
         };
-    }
-
-    /**
-     * Returns the number of acknowledged messages that the stream leader does not have at the acknowledged sequence. If
-     * a stream has no leader, all its messages count as lost.
-     */
-    public long lostCount() {
-        return lostMessages.find().size();
     }
 
     private void checkAckCountDuringFault(String text, Expectation.AckCountDuringFault ackedBy) {
@@ -222,8 +213,10 @@ public final class ExpectationEvaluator {
             return;
         }
         long from = fault.get().appliedAt() - before.withinMicros();
-        long lostOutsideWindow = lostMessages.find().stream()
-                .filter(acked -> acked.at() < from || acked.at() > fault.get().completedAt())
+        long lostOutsideWindow = ledger.audit().streams().stream()
+                .flatMap(stream -> stream.lost().stream())
+                .filter(lost ->
+                        lost.ackedAt() < from || lost.ackedAt() > fault.get().completedAt())
                 .count();
         record(
                 text,

@@ -12,7 +12,8 @@ import wavetank.sim.model.SourceLocation;
  * @param steps number of events processed, including setup
  * @param faults number of faults injected
  * @param acked number of workload messages that were acknowledged
- * @param lost number of acknowledged messages that are missing at the end
+ * @param lost number of acknowledged or preloaded messages that cannot be recovered at the end; see
+ *     {@link wavetank.sim.harness.invariant.MessageLedger}
  * @param unexpected number of stored messages that no client published
  * @param digest hash of all state changes in the Raft groups; identical runs have identical digests
  * @param anomalies invariant violations that were counted instead of ending the run, ordered by invariant
