@@ -65,7 +65,19 @@ public sealed interface Action {
     sealed interface Recovery extends Action {}
 
     /** An operator or client action. */
-    sealed interface Operation extends Action {}
+    sealed interface Operation extends Action
+            permits ClientAction,
+                    SetBudget,
+                    Run,
+                    Show,
+                    Api,
+                    Explain,
+                    AddWorkload,
+                    StartWorkload,
+                    StopWorkload,
+                    Settle,
+                    Mark,
+                    Wait {}
 
     // Network faults
 
@@ -558,6 +570,35 @@ public sealed interface Action {
         @Override
         public String targetText() {
             return line.text();
+        }
+    }
+
+    /** Defines a workload and starts it. Its start and end times count from this action. */
+    record AddWorkload(WorkloadSpec workload) implements Operation {
+        @Override
+        public String kind() {
+            return "add workload";
+        }
+
+        @Override
+        public String targetText() {
+            return workload.name();
+        }
+    }
+
+    /**
+     * Stops the workloads, reverts all faults and waits until the cluster has converged. Unlike the settle phase at the
+     * end of a run, it does not check progress, so it adds no message to any stream.
+     */
+    record Settle() implements Operation {
+        @Override
+        public String kind() {
+            return "settle";
+        }
+
+        @Override
+        public String targetText() {
+            return "";
         }
     }
 

@@ -5,6 +5,16 @@ public sealed interface GroupRef {
     /** Returns the reference in scenario syntax. */
     String text();
 
+    /** Returns the reference to a stream that names its account: {@code ACCOUNT/STREAM}. */
+    static String qualify(String account, String stream) {
+        return account + "/" + stream;
+    }
+
+    /** Returns the stream name in a stream reference, without the account. */
+    static String streamName(String reference) {
+        return reference.substring(reference.indexOf('/') + 1);
+    }
+
     record Meta() implements GroupRef {
         @Override
         public String text() {
@@ -12,6 +22,10 @@ public sealed interface GroupRef {
         }
     }
 
+    /**
+     * A stream. {@code name} is a stream reference: the name of the stream or, if that denotes a stream of another
+     * account, {@code ACCOUNT/STREAM}.
+     */
     record Stream(String name) implements GroupRef {
         @Override
         public String text() {

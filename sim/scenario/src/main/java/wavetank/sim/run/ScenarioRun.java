@@ -11,31 +11,20 @@ import java.util.function.Function;
 import wavetank.core.kernel.Micros;
 import wavetank.sim.check.Violation;
 import wavetank.sim.cluster.ClusterObserver;
-import wavetank.sim.cluster.ClusterSpec;
 import wavetank.sim.cluster.SimCluster;
 import wavetank.sim.explain.ElectionRecorder;
 import wavetank.sim.explain.ExplainContext;
 import wavetank.sim.explain.Explainer;
 import wavetank.sim.explain.Explanation;
-import wavetank.sim.harness.ClusterSetup;
-import wavetank.sim.harness.ConditionEvaluator;
-import wavetank.sim.harness.context.ClusterEventLogger;
+import wavetank.sim.harness.ClusterHarness;
 import wavetank.sim.harness.context.ClusterInspector;
-import wavetank.sim.harness.context.ClusterSpecFactory;
 import wavetank.sim.harness.context.RunContext;
-import wavetank.sim.harness.context.SelectorResolver;
 import wavetank.sim.harness.fault.FaultDescriptions;
-import wavetank.sim.harness.fault.FaultInjector;
-import wavetank.sim.harness.fault.FaultScheduler;
-import wavetank.sim.harness.fault.LinkConfigurer;
 import wavetank.sim.harness.invariant.Anomaly;
 import wavetank.sim.harness.invariant.ConvergenceCheck;
 import wavetank.sim.harness.invariant.MessageAudit;
-import wavetank.sim.harness.invariant.MessageLedger;
 import wavetank.sim.harness.invariant.ProgressCheck;
 import wavetank.sim.harness.invariant.ViolationException;
-import wavetank.sim.harness.invariant.ViolationPolicy;
-import wavetank.sim.harness.workload.WorkloadManager;
 import wavetank.sim.model.Action;
 import wavetank.sim.model.DeclaredExpectation;
 import wavetank.sim.model.GroupRef;
@@ -61,7 +50,6 @@ import wavetank.sim.run.output.RunOutput;
 import wavetank.sim.run.output.RunResult;
 import wavetank.sim.run.output.ViolationReport;
 import wavetank.sim.scenario.file.ActionLineParser;
-import wavetank.sim.trace.CompositeObserver;
 import wavetank.sim.trace.TraceWriter;
 
 /**
@@ -83,20 +71,10 @@ public final class ScenarioRun {
     private final long seed;
     private final RunOutput output;
     private final RunContext context;
-    private final ClusterEventLogger eventLogger;
-    private final WorkloadManager workloads;
-    private final SelectorResolver selectors;
-    private final ConditionEvaluator conditions;
-    private final FaultInjector faults;
+    private final ClusterHarness harness;
     private final CommandRunner commands;
     private final ExpectationEvaluator expectations;
     private final TimelineExecutor timeline;
-    private final ViolationPolicy violationPolicy;
-    private final MessageLedger ledger;
-    private final ConvergenceCheck convergenceCheck;
-    private final ClusterObserver baseObserver;
-    private Runnable afterEachEvent;
-    private final List<ClusterObserver> extraObservers = new ArrayList<>();
     private final List<TimelineEntry> interactiveEntries = new ArrayList<>();
     private final CliStyle style;
     private final boolean checksEnabled;
@@ -124,71 +102,51 @@ public final class ScenarioRun {
         this.seed = seed;
         this.output = output;
         this.checksEnabled = checksEnabled;
-        ClusterSpec spec = ClusterSpecFactory.create(scenario, seed);
-        SimCluster cluster = new SimCluster(spec);
-        this.context = new RunContext(scenario, cluster);
-        this.eventLogger = new ClusterEventLogger(context, output);
-        this.workloads = new WorkloadManager(context);
-        this.selectors = new SelectorResolver(context);
-        this.conditions = new ConditionEvaluator(context, selectors, workloads);
-        this.faults = new FaultInjector(context, selectors, output);
+        this.harness = new ClusterHarness(scenario, seed, checksEnabled);
+        this.context = harness.context();
         this.commands = new CommandRunner(context, style, output);
-        this.violationPolicy = new ViolationPolicy(context, faults, checksEnabled);
-        this.ledger = new MessageLedger(context);
         PubAckRecorder pubAcks = new PubAckRecorder();
         this.expectations = new ExpectationEvaluator(
-                context, selectors, conditions, commands, workloads, faults, eventLogger, pubAcks, ledger, output);
-        this.timeline = new TimelineExecutor(
                 context,
-                selectors,
-                conditions,
-                faults,
+                harness.selectors(),
+                harness.conditions(),
                 commands,
-                workloads,
-                expectations,
-                this::explainUnlessCopy,
+                harness.workloads(),
+                harness.faults(),
+                harness.eventLogger(),
+                pubAcks,
+                harness.messageLedger(),
                 output);
-        this.convergenceCheck = new ConvergenceCheck(context, selectors, faults, violationPolicy);
-        this.baseObserver = createBaseObserver(pubAcks);
-        cluster.setObserver(baseObserver);
-        this.afterEachEvent = eventLogger::checkForChanges;
-        cluster.loop().setAfterEachEvent(afterEachEvent);
+        this.timeline = new TimelineExecutor(harness, commands, expectations, this::explainUnlessCopy, output);
+        harness.addListener(output);
+        harness.addObserver(pubAcks);
         this.style = style;
         if (scenario.timeline().stream().anyMatch(e -> e.action().orElse(null) instanceof Action.Explain)) {
             recordElections();
         }
     }
 
-    /** Creates the observers that every run has. */
-    private ClusterObserver createBaseObserver(PubAckRecorder pubAcks) {
-        return checksEnabled
-                ? new CompositeObserver(
-                        ledger, eventLogger, pubAcks, violationPolicy.raftChecker(), violationPolicy.jetStreamChecker())
-                : new CompositeObserver(ledger, eventLogger, pubAcks);
-    }
-
     /** Returns the lost and unavailable messages as of now. */
     public MessageAudit auditMessages() {
-        return ledger.audit();
+        return harness.messageLedger().audit();
     }
 
     /** Records elections so that {@code explain} can describe them. Call before the run starts. */
     public void recordElections() {
-        electionRecorder = Optional.of(new ElectionRecorder());
-        cluster().setObserver(allObservers());
-    }
-
-    private ClusterObserver allObservers() {
-        List<ClusterObserver> all = new ArrayList<>(extraObservers);
-        all.add(baseObserver);
-        electionRecorder.ifPresent(all::add);
-        return all.size() == 1 ? baseObserver : new CompositeObserver(all.toArray(ClusterObserver[]::new));
+        if (electionRecorder.isEmpty()) {
+            electionRecorder = Optional.of(new ElectionRecorder());
+            harness.addObserver(electionRecorder.get());
+        }
     }
 
     /** Adds a cluster observer. Call before the run starts. */
     public void addObserver(ClusterObserver observer) {
-        extraObservers.add(observer);
-        cluster().setObserver(allObservers());
+        harness.addObserver(observer);
+    }
+
+    /** Returns the harness that drives the cluster of this run. */
+    public ClusterHarness harness() {
+        return harness;
     }
 
     public Scenario scenario() {
@@ -205,7 +163,7 @@ public final class ScenarioRun {
      * known.
      */
     public Optional<GroupRef> groupOf(String raftGroup) {
-        return eventLogger.groupOf(raftGroup);
+        return harness.eventLogger().groupOf(raftGroup);
     }
 
     public SimCluster cluster() {
@@ -217,14 +175,7 @@ public final class ScenarioRun {
      * Call before the run starts.
      */
     public void onEachEvent(Runnable callback) {
-        Runnable previousCallback = afterEachEvent;
-        afterEachEvent = () -> {
-            previousCallback.run();
-            if (context.hasStarted()) {
-                callback.run();
-            }
-        };
-        cluster().loop().setAfterEachEvent(afterEachEvent);
+        harness.onEachEvent(callback);
     }
 
     /**
@@ -269,14 +220,7 @@ public final class ScenarioRun {
 
     /** Starts the cluster and creates its streams and consumers. The timeline starts when this method returns. */
     public void setUp() {
-        new ClusterSetup(context).run();
-        markTimelineStart();
-    }
-
-    private void markTimelineStart() {
-        LinkConfigurer.apply(scenario.network(), cluster());
-        context.markTimelineStart();
-        conditions.recordInitialLeaders();
+        harness.setUp();
     }
 
     /**
@@ -307,11 +251,11 @@ public final class ScenarioRun {
                 context.time(),
                 cluster().loop().eventCount(),
                 seed,
-                eventLogger.displayName(violation.group()),
+                harness.eventLogger().displayName(violation.group()),
                 servers,
                 violation.expected(),
                 violation.actual(),
-                faults.describeRecent(MAX_REPORTED_FAULTS),
+                harness.faults().describeRecent(MAX_REPORTED_FAULTS),
                 "./wavetank run " + file + " --seed " + seed + " --until " + DurationFormat.format(context.time()),
                 "./wavetank shrink " + file + " --seed " + seed);
     }
@@ -324,10 +268,10 @@ public final class ScenarioRun {
         long runEnd = endOfRun();
         timeline.advanceTo(Math.min(stopTime, runEnd));
         runShowCommands();
-        workloads.stop(Optional.empty());
+        harness.workloads().stop(Optional.empty());
         boolean shouldSettle = scenario.settle().enabled() && stopTime > runEnd;
         if (shouldSettle) {
-            convergenceCheck.run();
+            harness.convergenceCheck().run();
         }
         for (DeclaredExpectation expectation : scenario.expect()) {
             if (shouldSettle) {
@@ -336,10 +280,10 @@ public final class ScenarioRun {
                 expectations.check(expectation);
             }
         }
-        if (shouldSettle && violationPolicy.isEnabled()) {
+        if (shouldSettle && harness.violationPolicy().isEnabled()) {
             totalsBeforeProgressCheck = Optional.of(currentTotals());
             commands.stopBackgroundCommands();
-            new ProgressCheck(context, violationPolicy).check();
+            new ProgressCheck(context, harness.violationPolicy()).check();
         }
     }
 
@@ -347,8 +291,8 @@ public final class ScenarioRun {
         return new RunTotals(
                 context.time(),
                 cluster().loop().eventCount(),
-                workloads.ackedCount(),
-                ledger.audit().lost(),
+                harness.workloads().ackedCount(),
+                auditMessages().lost(),
                 cluster().digest());
     }
 
@@ -357,9 +301,8 @@ public final class ScenarioRun {
      * timeline.
      */
     private void startWorkloadsAndFaults() {
-        workloads.scheduleAll();
-        new FaultScheduler(context, faults, output).scheduleNext();
-        nemesis = scenario.nemesis().map(spec -> new NemesisDriver(context, spec, faults, output));
+        harness.startWorkloadsAndFaults();
+        nemesis = scenario.nemesis().map(spec -> new NemesisDriver(context, spec, harness.faults(), output));
         nemesis.ifPresent(NemesisDriver::scheduleNext);
     }
 
@@ -382,9 +325,7 @@ public final class ScenarioRun {
      */
     public void startInteractive(long earliest) {
         requireSupported(scenario);
-        new ClusterSetup(context).run();
-        cluster().loop().runUntil(earliest);
-        markTimelineStart();
+        harness.setUp(earliest);
         startWorkloadsAndFaults();
     }
 
@@ -442,10 +383,11 @@ public final class ScenarioRun {
      */
     public long step(Consumer<String> lines) {
         long startTime = context.time();
-        cluster().setObserver(new CompositeObserver(tracer(lines), allObservers()));
+        ClusterObserver tracer = tracer(lines);
+        harness.addObserver(tracer);
         cluster().loop().step(cluster().now() + Micros.MINUTE);
         context.advanceTo(context.time());
-        cluster().setObserver(allObservers());
+        harness.removeObserver(tracer);
         long elapsed = context.time() - startTime;
         interactiveEntries.add(waitEntry(elapsed));
         timeline.countExternalAction();
@@ -497,7 +439,7 @@ public final class ScenarioRun {
         return new RunExplainContext(
                 context,
                 commands,
-                new FaultDescriptions(context, faults),
+                new FaultDescriptions(context, harness.faults()),
                 electionRecorder,
                 new RunExplainContext.Replayer() {
                     @Override
@@ -521,10 +463,7 @@ public final class ScenarioRun {
     private void replay(Function<SimCluster, ClusterObserver> observerFactory) {
         ScenarioRun replayRun = new ScenarioRun(scenario, seed, style, new NoOpOutput(), checksEnabled);
         replayRun.isCopy = true;
-        replayRun
-                .cluster()
-                .setObserver(
-                        new CompositeObserver(observerFactory.apply(replayRun.cluster()), replayRun.allObservers()));
+        replayRun.addObserver(observerFactory.apply(replayRun.cluster()));
         replayRun.setUp();
         replayRun.startWorkloadsAndFaults();
         replayRun.runCatchingViolation(() -> replayRun.timeline.replayUpTo(
@@ -653,11 +592,12 @@ public final class ScenarioRun {
 
     /** Returns the result that the run would have if it ended now. */
     public RunResult result() {
-        long minAcked =
-                scenario.checks().minAcked().orElse(workloads.publishers().isEmpty() ? 0 : 1);
+        long minAcked = scenario.checks()
+                .minAcked()
+                .orElse(harness.workloads().publishers().isEmpty() ? 0 : 1);
         RunTotals totals = totalsBeforeProgressCheck.orElseGet(this::currentTotals);
         RunResult.Verdict verdict = RunResult.Verdict.PASS;
-        List<Anomaly> anomalies = violationPolicy.anomalies();
+        List<Anomaly> anomalies = harness.violationPolicy().anomalies();
         if (violationReport.isPresent()
                 || !expectations.allMet()
                 || !anomalies.stream().allMatch(Anomaly::allowed)) {
@@ -670,10 +610,10 @@ public final class ScenarioRun {
                 seed,
                 totals.time(),
                 totals.eventCount(),
-                faults.applied().size(),
+                harness.faults().applied().size(),
                 totals.acked(),
                 totals.lost(),
-                convergenceCheck.unexpectedMessageCount(),
+                harness.convergenceCheck().unexpectedMessageCount(),
                 totals.digest(),
                 anomalies,
                 expectations.outcomes());

@@ -8,13 +8,15 @@ import wavetank.core.kernel.Micros;
 import wavetank.sim.cluster.SimServer;
 import wavetank.sim.explain.Explanation;
 import wavetank.sim.explain.InvalidQuestionException;
+import wavetank.sim.harness.ClusterHarness;
 import wavetank.sim.harness.ConditionEvaluator;
+import wavetank.sim.harness.client.ActionOutcome;
 import wavetank.sim.harness.context.RunContext;
 import wavetank.sim.harness.context.SelectorResolver;
 import wavetank.sim.harness.fault.FaultInjector;
 import wavetank.sim.harness.fault.UnsupportedHints;
-import wavetank.sim.harness.workload.WorkloadManager;
 import wavetank.sim.model.Action;
+import wavetank.sim.model.ClientAction;
 import wavetank.sim.model.DeclaredExpectation;
 import wavetank.sim.model.NatsCommandLine;
 import wavetank.sim.model.ScenarioException;
@@ -53,9 +55,9 @@ final class TimelineExecutor {
     private final RunContext context;
     private final SelectorResolver selectors;
     private final ConditionEvaluator conditions;
-    private final FaultInjector faults;
+    private final ClusterHarness harness;
     private final CommandRunner commands;
-    private final WorkloadManager workloads;
+
     private final ExpectationEvaluator expectations;
     private final RunOutput output;
     private final List<RepeatingEntry> repeatingEntries = new ArrayList<>();
@@ -72,22 +74,17 @@ final class TimelineExecutor {
     private long replayActionLimit = Micros.NEVER;
 
     TimelineExecutor(
-            RunContext context,
-            SelectorResolver selectors,
-            ConditionEvaluator conditions,
-            FaultInjector faults,
+            ClusterHarness harness,
             CommandRunner commands,
-            WorkloadManager workloads,
             ExpectationEvaluator expectations,
             ExplainHandler explainHandler,
             RunOutput output) {
         this.explainHandler = explainHandler;
-        this.context = context;
-        this.selectors = selectors;
-        this.conditions = conditions;
-        this.faults = faults;
+        this.harness = harness;
+        this.context = harness.context();
+        this.selectors = harness.selectors();
+        this.conditions = harness.conditions();
         this.commands = commands;
-        this.workloads = workloads;
         this.expectations = expectations;
         this.output = output;
     }
@@ -273,24 +270,13 @@ final class TimelineExecutor {
                     expand(api.requestSubject()),
                     expand(api.body()),
                     api.user().orElse(context.scenario().user()));
-        } else if (action instanceof Action.StartWorkload start) {
-            output.onEntry(context.time(), action.text());
-            workloads.start(start.name());
-        } else if (action instanceof Action.StopWorkload stop) {
-            output.onEntry(context.time(), action.text());
-            workloads.stop(stop.name());
         } else if (action instanceof Action.Explain explain) {
             explain(entry, explain);
-        } else if (action instanceof Action.SetBudget change) {
-            output.onEntry(context.time(), action.text());
-            faults.budget().set(change.budget());
-        } else if (action instanceof Action.Mark) {
-            output.onEntry(context.time(), action.text());
         } else if (action instanceof Action.Wait wait) {
             output.onEntry(context.time(), action.text());
             advanceTo(context.time() + wait.micros());
         } else {
-            injectFault(entry, action);
+            executeInHarness(entry, action);
         }
     }
 
@@ -312,9 +298,16 @@ final class TimelineExecutor {
         }
     }
 
-    private void injectFault(TimelineEntry entry, Action action) throws FaultInjector.NotApplicableException {
-        faults.execute(action, entry.faultDurationMicros());
+    private void executeInHarness(TimelineEntry entry, Action action) throws FaultInjector.NotApplicableException {
+        ActionOutcome outcome = harness.execute(action, entry.faultDurationMicros());
         entry.label().ifPresent(selectors::bindName);
+        if (action instanceof ClientAction) {
+            boolean failed = outcome instanceof ActionOutcome.Failure;
+            commands.setLastResult(failed, outcome.text());
+            if (failed && !entry.expectsFailure()) {
+                expectations.recordFailure(entry.location(), action.text(), outcome.text());
+            }
+        }
     }
 
     private void runCommand(TimelineEntry entry, NatsCommandLine command, boolean mustSucceed)

@@ -246,7 +246,7 @@ public final class ClusterEventLogger implements ClusterObserver {
     private void logPeerChanges(MetaState meta) {
         for (StreamAssignment stream : meta.streams()) {
             logPeerChanges(
-                    new GroupRef.Stream(stream.name()),
+                    new GroupRef.Stream(context.inspector().reference(stream)),
                     stream.group().name(),
                     stream.group().peers());
         }
@@ -318,9 +318,13 @@ public final class ClusterEventLogger implements ClusterObserver {
 
     private void indexGroups(MetaState meta) {
         for (StreamAssignment stream : meta.streams()) {
-            groupsByRaftName.put(stream.group().name(), new GroupRef.Stream(stream.name()));
+            groupsByRaftName.put(
+                    stream.group().name(),
+                    new GroupRef.Stream(context.inspector().reference(stream)));
             for (ConsumerAssignment consumer : meta.consumers(stream.account(), stream.name())) {
-                groupsByRaftName.put(consumer.group().name(), new GroupRef.Consumer(stream.name(), consumer.name()));
+                groupsByRaftName.put(
+                        consumer.group().name(),
+                        new GroupRef.Consumer(context.inspector().reference(stream), consumer.name()));
             }
         }
     }

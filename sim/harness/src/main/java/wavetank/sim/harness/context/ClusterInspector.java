@@ -1,5 +1,7 @@
 package wavetank.sim.harness.context;
 
+import static wavetank.sim.model.GroupRef.streamName;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -14,11 +16,13 @@ import wavetank.core.raft.RaftMember;
 import wavetank.core.raft.RaftView;
 import wavetank.core.server.ServerInspector;
 import wavetank.core.stream.StreamNode;
+import wavetank.sim.cluster.ClusterSpec;
 import wavetank.sim.cluster.MetaGroupFaults;
 import wavetank.sim.cluster.SimCluster;
 import wavetank.sim.cluster.SimServer;
 import wavetank.sim.model.GroupRef;
 import wavetank.sim.model.Scenario;
+import wavetank.sim.model.topology.AccountSpec;
 
 /**
  * A read-only view of the current cluster state: leaders, assignments and replica status. It reads server state
@@ -27,18 +31,14 @@ import wavetank.sim.model.Scenario;
 public final class ClusterInspector {
     private final SimCluster cluster;
     private final String defaultAccount;
+    private final boolean hasSingleAccount;
     private final SortedMap<String, String> accountsByStream = new TreeMap<>();
 
-    /**
-     * Creates an inspector. A stream that the scenario declares is looked up in the account that it is declared in; any
-     * other stream is looked up in the scenario's first account.
-     */
     ClusterInspector(SimCluster cluster, Scenario scenario) {
         this.cluster = cluster;
         this.defaultAccount = scenario.accounts().get(0).name();
-        scenario.streams().stream()
-                .filter(stream -> !stream.account().equals(defaultAccount))
-                .forEach(stream -> accountsByStream.put(stream.name(), stream.account()));
+        this.hasSingleAccount = scenario.accounts().size() == 1;
+        scenario.streams().forEach(stream -> declare(stream.account(), stream.name()));
     }
 
     // ---- servers
@@ -64,16 +64,64 @@ public final class ClusterInspector {
         return Optional.ofNullable(best);
     }
 
+    /**
+     * Returns the group's leader if it can commit: it is running, and it and the running members with which it can
+     * exchange messages form a quorum. Unlike {@link #leader}, this is empty as soon as a fault separates the leader
+     * from its quorum, before the leader notices.
+     */
+    public Optional<SimServer> committingLeader(GroupRef group) {
+        for (SimServer server : cluster.servers()) {
+            ServerInspector inspector = server.inspectorOrNull();
+            if (inspector != null && isLeader(inspector, group) && canCommit(server, view(inspector, group), group)) {
+                return Optional.of(server);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private boolean canCommit(SimServer leader, @Nullable RaftView view, GroupRef group) {
+        if (view == null) {
+            return !cluster.clientLinks().isCut(leader.index()) || reachablePeerCount(leader) > 0;
+        }
+        int voters = 0;
+        for (long peers = view.peers(); peers != 0 && voters < view.quorumSize(); peers &= peers - 1) {
+            SimServer peer = cluster.servers().get(Long.numberOfTrailingZeros(peers));
+            RaftView peerView = peer == leader || canCommunicate(leader, peer) ? view(peer, group) : null;
+            if (peerView != null && peerView.term() <= view.term() && !peerView.isOutOfResources()) {
+                voters++;
+            }
+        }
+        return voters >= view.quorumSize();
+    }
+
+    /** Returns the number of other running servers with which the server can exchange messages. */
+    public int reachablePeerCount(SimServer server) {
+        int count = 0;
+        for (SimServer peer : cluster.servers()) {
+            count += peer != server && canCommunicate(server, peer) ? 1 : 0;
+        }
+        return count;
+    }
+
+    private boolean canCommunicate(SimServer server, SimServer peer) {
+        return peer.isRunning()
+                && !peer.isPaused()
+                && cluster.isConnected(server, peer)
+                && !cluster.isBlocked(server, peer)
+                && !cluster.isBlocked(peer, server);
+    }
+
     private boolean isLeader(ServerInspector inspector, GroupRef group) {
         if (group instanceof GroupRef.Meta) {
             return inspector.isMetaLeader();
         }
         if (group instanceof GroupRef.Stream stream) {
-            StreamNode node = inspector.stream(account(stream.name()), stream.name());
+            StreamNode node = inspector.stream(account(stream.name()), streamName(stream.name()));
             return node != null && node.isLeader();
         }
         GroupRef.Consumer consumer = (GroupRef.Consumer) group;
-        ConsumerNode node = inspector.consumer(account(consumer.stream()), consumer.stream(), consumer.name());
+        ConsumerNode node =
+                inspector.consumer(account(consumer.stream()), streamName(consumer.stream()), consumer.name());
         return node != null && node.isLeader();
     }
 
@@ -84,11 +132,12 @@ public final class ClusterInspector {
         }
         RaftMember member;
         if (group instanceof GroupRef.Stream stream) {
-            StreamNode node = inspector.stream(account(stream.name()), stream.name());
+            StreamNode node = inspector.stream(account(stream.name()), streamName(stream.name()));
             member = node == null ? null : node.memberOrNull();
         } else {
             GroupRef.Consumer consumer = (GroupRef.Consumer) group;
-            ConsumerNode node = inspector.consumer(account(consumer.stream()), consumer.stream(), consumer.name());
+            ConsumerNode node =
+                    inspector.consumer(account(consumer.stream()), streamName(consumer.stream()), consumer.name());
             member = node == null ? null : node.memberOrNull();
         }
         return member == null ? null : member.view();
@@ -147,31 +196,64 @@ public final class ClusterInspector {
         return best;
     }
 
-    /**
-     * Returns the account that the scenario declares for the stream, or the scenario's first account if the stream is
-     * not declared.
-     */
-    public String account(String stream) {
-        return accountsByStream.getOrDefault(stream, defaultAccount);
+    /** Makes the plain name of a stream refer to this account from now on, unless it already refers to another. */
+    public void declare(String account, String stream) {
+        accountsByStream.putIfAbsent(stream, findAccount(stream).orElse(account));
     }
 
-    /** Returns the streams that a scenario can refer to by name. */
-    public List<StreamAssignment> streams() {
-        MetaState meta = assignments().orElse(null);
-        if (meta == null || accountsByStream.isEmpty()) {
-            return meta == null ? List.of() : meta.streams(defaultAccount);
+    /**
+     * Returns the account of a {@linkplain GroupRef.Stream stream reference}. A plain name refers to the account in
+     * which it was first declared, otherwise to the first account that has such a stream, otherwise to the scenario's
+     * first account.
+     */
+    public String account(String stream) {
+        int separator = stream.indexOf('/');
+        if (separator >= 0) {
+            return stream.substring(0, separator);
         }
-        return meta.streams().stream()
-                .filter(stream -> stream.account().equals(account(stream.name())))
-                .toList();
+        if (hasSingleAccount) {
+            return defaultAccount;
+        }
+        String declared = accountsByStream.get(stream);
+        return declared != null ? declared : findAccount(stream).orElse(defaultAccount);
+    }
+
+    /** Returns the account that owns the group; the system account for the meta group. */
+    public String account(GroupRef group) {
+        if (group instanceof GroupRef.Stream stream) {
+            return account(stream.name());
+        }
+        return group instanceof GroupRef.Consumer consumer ? account(consumer.stream()) : AccountSpec.SYSTEM;
+    }
+
+    private Optional<String> findAccount(String stream) {
+        return assignments().flatMap(meta -> cluster.spec().accounts().stream()
+                .map(ClusterSpec.Account::name)
+                .filter(account -> meta.stream(account, stream) != null)
+                .findFirst());
+    }
+
+    /** Returns the shortest {@linkplain GroupRef.Stream reference} to a stream. */
+    public String reference(String account, String stream) {
+        return account(stream).equals(account) ? stream : GroupRef.qualify(account, stream);
+    }
+
+    /** Returns the shortest {@linkplain GroupRef.Stream reference} to an assigned stream. */
+    public String reference(StreamAssignment stream) {
+        return reference(stream.account(), stream.name());
+    }
+
+    /** Returns the streams of all accounts. */
+    public List<StreamAssignment> streams() {
+        return assignments().map(MetaState::streams).orElse(List.of());
     }
 
     public Optional<StreamAssignment> stream(String name) {
-        return assignments().map(meta -> meta.stream(account(name), name));
+        return assignments().map(meta -> meta.stream(account(name), streamName(name)));
     }
 
-    Optional<ConsumerAssignment> consumer(String stream, String name) {
-        return assignments().map(meta -> meta.consumer(account(stream), stream, name));
+    public Optional<ConsumerAssignment> consumer(String stream, String name) {
+        return assignments().map(meta -> meta.consumer(account(stream), streamName(stream), name));
     }
 
     /**
@@ -272,7 +354,8 @@ public final class ClusterInspector {
      * not sending it catch-up messages.
      */
     private boolean isCurrent(ServerInspector inspector, RaftView view, GroupRef group, int peer) {
-        StreamNode stream = group instanceof GroupRef.Stream s ? inspector.stream(account(s.name()), s.name()) : null;
+        StreamNode stream =
+                group instanceof GroupRef.Stream s ? inspector.stream(account(s.name()), streamName(s.name())) : null;
         boolean member = (view.peers() & (1L << peer)) != 0;
         return member && isUpToDate(view, peer) && (stream == null || stream.catchupLag(peer) == 0);
     }
@@ -314,6 +397,13 @@ public final class ClusterInspector {
         return view == null ? count == 1 : view.peers() == peerMask;
     }
 
+    /** Returns whether the stream is assigned to more servers than its replica count, as it is during a move. */
+    public boolean isMoving(String stream) {
+        return stream(stream)
+                .filter(a -> a.group().peers().size() > a.config().numReplicas())
+                .isPresent();
+    }
+
     /** Returns the number of messages on the stream's leader, or -1 if it has no leader. */
     public long messageCount(String stream) {
         return leaderReplica(stream).map(node -> node.store().messages()).orElse(-1L);
@@ -323,7 +413,7 @@ public final class ClusterInspector {
     public Optional<StreamNode> leaderReplica(String stream) {
         return leader(new GroupRef.Stream(stream))
                 .map(SimServer::inspectorOrNull)
-                .map(inspector -> inspector.stream(account(stream), stream));
+                .map(inspector -> inspector.stream(account(stream), streamName(stream)));
     }
 
     /** Returns whether the meta leader considers the server offline. */
@@ -339,7 +429,7 @@ public final class ClusterInspector {
         List<StreamNode> replicas = new ArrayList<>();
         for (SimServer server : cluster.servers()) {
             ServerInspector inspector = server.inspectorOrNull();
-            StreamNode node = inspector == null ? null : inspector.stream(account(stream), stream);
+            StreamNode node = inspector == null ? null : inspector.stream(account(stream), streamName(stream));
             if (node != null) {
                 replicas.add(node);
             }
@@ -365,9 +455,9 @@ public final class ClusterInspector {
         MetaState meta = assignments().orElse(null);
         if (meta != null) {
             for (StreamAssignment stream : streams()) {
-                groups.add(new GroupRef.Stream(stream.name()));
+                groups.add(new GroupRef.Stream(reference(stream)));
                 for (ConsumerAssignment consumer : meta.consumers(stream.account(), stream.name())) {
-                    groups.add(new GroupRef.Consumer(stream.name(), consumer.name()));
+                    groups.add(new GroupRef.Consumer(reference(stream), consumer.name()));
                 }
             }
         }

@@ -89,6 +89,16 @@ public final class RunContext {
         return cluster.random().below(bound, RandomStream.NEMESIS, randomDrawCount++, 0, 0);
     }
 
+    /** Returns the number of random values drawn so far. */
+    public long randomDrawCount() {
+        return randomDrawCount;
+    }
+
+    /** Forgets the random values drawn after the first {@code count}, so that they are drawn again. */
+    public void rewindRandomDraws(long count) {
+        randomDrawCount = count;
+    }
+
     /** Formats the time since the start of the timeline as it appears in the run's output. */
     public String formatTime() {
         return DurationFormat.format(time());

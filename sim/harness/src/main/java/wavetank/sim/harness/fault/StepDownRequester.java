@@ -12,7 +12,7 @@ import wavetank.sim.harness.context.RunContext;
 import wavetank.sim.model.GroupRef;
 
 /** Sends the same leader step-down request as the {@code nats} CLI, without waiting for the response. */
-final class StepDownRequester {
+public final class StepDownRequester {
     private static final long RESPONSE_TIMEOUT = 5 * SECOND;
 
     private final RunContext context;
@@ -31,24 +31,18 @@ final class StepDownRequester {
     }
 
     private void requestStepDown(SimServer server, GroupRef group) {
-        SimClient client = context.cluster().connect(server, account(group), "nemesis");
+        SimClient client = context.cluster().connect(server, context.inspector().account(group), "nemesis");
         client.request(subject(group), Headers.NONE, Payload.of(""), ResponseListener.IGNORE);
         context.cluster().loop().at(context.cluster().now() + RESPONSE_TIMEOUT, client::close);
     }
 
-    private String account(GroupRef group) {
+    /** Returns the subject of the step-down request for a group. */
+    public static String subject(GroupRef group) {
         if (group instanceof GroupRef.Stream stream) {
-            return context.inspector().account(stream.name());
-        }
-        return group instanceof GroupRef.Consumer consumer ? context.inspector().account(consumer.stream()) : "$SYS";
-    }
-
-    private static String subject(GroupRef group) {
-        if (group instanceof GroupRef.Stream stream) {
-            return "$JS.API.STREAM.LEADER.STEPDOWN." + stream.name();
+            return "$JS.API.STREAM.LEADER.STEPDOWN." + GroupRef.streamName(stream.name());
         }
         return group instanceof GroupRef.Consumer consumer
-                ? "$JS.API.CONSUMER.LEADER.STEPDOWN." + consumer.stream() + "." + consumer.name()
+                ? "$JS.API.CONSUMER.LEADER.STEPDOWN." + GroupRef.streamName(consumer.stream()) + "." + consumer.name()
                 : "$JS.API.META.LEADER.STEPDOWN";
     }
 }

@@ -5,8 +5,12 @@ import static wavetank.core.kernel.Micros.SECOND;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import wavetank.core.raft.RaftView;
 import wavetank.sim.check.Invariant;
 import wavetank.sim.cluster.SimServer;
+import wavetank.sim.harness.context.ClusterInspector;
 import wavetank.sim.harness.context.RunContext;
 import wavetank.sim.harness.context.SelectorResolver;
 import wavetank.sim.harness.fault.FaultInjector;
@@ -40,6 +44,9 @@ public final class ConvergenceCheck {
     private final ViolationPolicy violationPolicy;
     private long unexpectedMessageCount;
 
+    /** The group that was still busy at the last check, which the next check examines first; null if there was none. */
+    private @Nullable GroupRef undrainedGroup;
+
     public ConvergenceCheck(
             RunContext context, SelectorResolver selectors, FaultInjector faults, ViolationPolicy violationPolicy) {
         this.context = context;
@@ -53,7 +60,63 @@ public final class ConvergenceCheck {
         return unexpectedMessageCount;
     }
 
+    /** Undoes the faults, waits for the cluster to converge and checks its state. */
     public void run() {
+        List<SimServer> down = undoFaults();
+        awaitGroups(down);
+        checkFinalState();
+    }
+
+    /**
+     * Like {@link #run}, for a run that continues or is inspected afterwards. It also waits until the clients are idle,
+     * every stream move has completed, and every replica has applied all that its leader has committed.
+     */
+    public void runAndDrain(BooleanSupplier areClientsIdle) {
+        List<SimServer> down = undoFaults();
+        // Restarted servers know the streams only after they have replayed the meta log.
+        awaitGroup(new GroupRef.Meta(), down);
+        context.awaitChange(areClientsIdle, CATCH_UP_TIMEOUT);
+        context.await(() -> isDrained(down), LEADER_TIMEOUT);
+        awaitGroups(down);
+        checkFinalState();
+        context.await(() -> isDrained(down), CLEANUP_TIMEOUT);
+    }
+
+    private boolean isDrained(List<SimServer> down) {
+        ClusterInspector inspector = context.inspector();
+        if (undrainedGroup != null && !isDrained(undrainedGroup, down)) {
+            return false;
+        }
+        undrainedGroup = inspector.allGroups().stream()
+                .filter(group -> !isDrained(group, down))
+                .findFirst()
+                .orElse(null);
+        return undrainedGroup == null;
+    }
+
+    private boolean isDrained(GroupRef group, List<SimServer> down) {
+        ClusterInspector inspector = context.inspector();
+        if (inspector.committingLeader(group).isEmpty()) {
+            return !hasQuorum(group, down);
+        }
+        if (group instanceof GroupRef.Stream stream
+                && (inspector.isMoving(stream.name()) || inspector.isAnyReplicaBehind(stream.name()))) {
+            return false;
+        }
+        RaftView leader = inspector.leaderView(group);
+        for (SimServer peer : inspector.peers(group)) {
+            RaftView view = inspector.view(peer, group);
+            if (leader != null
+                    && !isExcluded(group, peer, down)
+                    && (view == null || view.processed() < leader.lastIndex())) {
+                return false;
+            }
+        }
+        return areLivePeersCurrent(group, down);
+    }
+
+    /** Undoes the faults and returns the servers that are not required to converge. */
+    private List<SimServer> undoFaults() {
         SettleSpec settle = context.scenario().settle();
         List<SimServer> coreServers =
                 settle.core().map(selectors::resolve).orElse(context.cluster().servers());
@@ -65,16 +128,25 @@ public final class ConvergenceCheck {
         faults.undoAll(excluded, down);
         down.addAll(excluded);
         violationPolicy.jetStreamChecker().exclude(excluded);
-        for (GroupRef group : context.inspector().allGroups()) {
-            boolean hasLeader =
-                    context.awaitChange(() -> context.inspector().leader(group).isPresent(), LEADER_TIMEOUT);
-            boolean leaderRequired = hasQuorum(group, down);
-            if (!hasLeader && leaderRequired) {
-                reportTimeout(group, Invariant.L1, "a leader within 182 s", down);
-            } else if (hasLeader && !awaitCurrent(group, down)) {
-                reportTimeout(group, Invariant.L2, "all live replicas current within 150 s", down);
-            }
+        return down;
+    }
+
+    private void awaitGroups(List<SimServer> down) {
+        context.inspector().allGroups().forEach(group -> awaitGroup(group, down));
+    }
+
+    private void awaitGroup(GroupRef group, List<SimServer> down) {
+        boolean hasLeader =
+                context.awaitChange(() -> context.inspector().leader(group).isPresent(), LEADER_TIMEOUT);
+        boolean leaderRequired = hasQuorum(group, down);
+        if (!hasLeader && leaderRequired) {
+            reportTimeout(group, Invariant.L1, "a leader within 182 s", down);
+        } else if (hasLeader && !awaitCurrent(group, down)) {
+            reportTimeout(group, Invariant.L2, "all live replicas current within 150 s", down);
         }
+    }
+
+    private void checkFinalState() {
         if (violationPolicy.isEnabled()) {
             context.await(violationPolicy.jetStreamChecker()::hasConverged, CLEANUP_TIMEOUT);
             unexpectedMessageCount = violationPolicy.jetStreamChecker().checkFinalState();

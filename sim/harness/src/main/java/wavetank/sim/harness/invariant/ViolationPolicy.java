@@ -5,6 +5,7 @@ import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import wavetank.sim.check.CheckerConfig;
 import wavetank.sim.check.Invariant;
@@ -40,6 +41,7 @@ public final class ViolationPolicy {
     private final JetStreamChecker jetStreamChecker;
     private final boolean enabled;
     private boolean inProgressCheck;
+    private Optional<Violation> firstDisallowedAnomaly = Optional.empty();
     private final Map<Invariant, AnomalyCount> counts = new EnumMap<>(Invariant.class);
 
     /**
@@ -107,6 +109,16 @@ public final class ViolationPolicy {
             return;
         }
         counts.computeIfAbsent(violation.invariant(), i -> new AnomalyCount(context.time())).count += violation.count();
+        if (firstDisallowedAnomaly.isEmpty()
+                && context.scenario().allow().stream().noneMatch(allow -> allow.id() == violation.invariant())
+                && !isAllowed(violation.invariant(), violation.count())) {
+            firstDisallowedAnomaly = Optional.of(violation);
+        }
+    }
+
+    /** Returns the first anomaly of an invariant for which the scenario allows none. */
+    public Optional<Violation> firstDisallowedAnomaly() {
+        return firstDisallowedAnomaly;
     }
 
     /** Returns the anomalies found so far, ordered by invariant. */

@@ -210,6 +210,10 @@ public final class PublishWorkload implements WorkloadDriver {
         return everStarted && !running && inFlightCount == 0;
     }
 
+    boolean isIdle() {
+        return inFlightCount == 0;
+    }
+
     long ackedCount() {
         return latencies.size();
     }

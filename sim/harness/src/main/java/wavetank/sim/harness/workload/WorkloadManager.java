@@ -55,12 +55,30 @@ public final class WorkloadManager {
 
     /** Schedules the configured start and stop of each workload. Call this at the start of the timeline. */
     public void scheduleAll() {
+        drivers.forEach(this::schedule);
+    }
+
+    private void schedule(WorkloadDriver driver) {
         long now = context.cluster().now();
-        for (WorkloadDriver driver : drivers) {
-            WorkloadSpec.Common common = driver.spec().common();
-            context.cluster().loop().at(now + common.fromMicros(), driver::start);
-            common.toMicros().ifPresent(to -> context.cluster().loop().at(now + to, driver::stop));
-        }
+        WorkloadSpec.Common common = driver.spec().common();
+        context.cluster().loop().at(now + common.fromMicros(), driver::start);
+        common.toMicros().ifPresent(to -> context.cluster().loop().at(now + to, driver::stop));
+    }
+
+    /** Adds a workload during the run. Its start and end times count from now. */
+    public void add(WorkloadSpec workload) {
+        WorkloadDriver driver = createDriver(workload);
+        drivers.add(driver);
+        schedule(driver);
+    }
+
+    public boolean contains(String name) {
+        return drivers.stream().anyMatch(driver -> driver.spec().name().equals(name));
+    }
+
+    /** Returns whether no publish of any workload is waiting for its acknowledgment or for a retry. */
+    public boolean isIdle() {
+        return publishers.stream().allMatch(PublishWorkload::isIdle);
     }
 
     /** Starts the named workload, or all workloads if {@code name} is empty. */

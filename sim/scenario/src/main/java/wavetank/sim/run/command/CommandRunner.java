@@ -112,6 +112,12 @@ public final class CommandRunner {
         return lastResult;
     }
 
+    /** Makes the outcome of a client action the result that expectations on the last command examine. */
+    public void setLastResult(boolean failed, String line) {
+        String text = line + "\n";
+        lastResult = new CommandResult(failed ? 1 : 0, failed ? "" : text, failed ? text : "", text);
+    }
+
     /** Interrupts all commands that are still running in the background. */
     public void stopBackgroundCommands() {
         backgroundDialers.forEach(SimDialer::close);
