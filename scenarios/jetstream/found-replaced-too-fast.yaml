@@ -12,4 +12,5 @@ timeline:
   - after: 20s
     show: nats stream info ORDERS
     expect: ['output of last command contains: Messages: 0']
+expect: [lost: 200]
 allow: [S1, S2, S4, S5, D2]
