@@ -125,7 +125,7 @@ final class LostMessagesTest {
                 arguments(
                         "corrupt file that no server has read",
                         R1,
-                        "{kill: n1}, {truncate: {servers: n1, file: messages, bytes: 1}}",
+                        "{kill: n1}, {truncate: {servers: n1, file: message blocks, bytes: 1}}",
                         1,
                         9),
                 arguments("only in the Raft logs", R3, "{run: nats req s x}, {kill: all}", 0, 11),
