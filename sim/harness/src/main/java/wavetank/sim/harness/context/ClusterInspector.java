@@ -71,12 +71,17 @@ public final class ClusterInspector {
      */
     public Optional<SimServer> committingLeader(GroupRef group) {
         for (SimServer server : cluster.servers()) {
-            ServerInspector inspector = server.inspectorOrNull();
-            if (inspector != null && isLeader(inspector, group) && canCommit(server, view(inspector, group), group)) {
+            if (isCommittingLeader(server, group)) {
                 return Optional.of(server);
             }
         }
         return Optional.empty();
+    }
+
+    /** Returns whether the server leads the group and can commit; see {@link #committingLeader}. */
+    public boolean isCommittingLeader(SimServer server, GroupRef group) {
+        ServerInspector inspector = server.inspectorOrNull();
+        return inspector != null && isLeader(inspector, group) && canCommit(server, view(inspector, group), group);
     }
 
     private boolean canCommit(SimServer leader, @Nullable RaftView view, GroupRef group) {
@@ -103,7 +108,8 @@ public final class ClusterInspector {
         return count;
     }
 
-    private boolean canCommunicate(SimServer server, SimServer peer) {
+    /** Returns whether {@code peer} is running and not paused, and the links to and from it are open. */
+    public boolean canCommunicate(SimServer server, SimServer peer) {
         return peer.isRunning()
                 && !peer.isPaused()
                 && cluster.isConnected(server, peer)

@@ -450,12 +450,19 @@ public final class FaultInjector {
 
     /** Describes the last {@code count} faults for a violation report, oldest first. */
     public List<String> describeRecent(int count) {
-        List<String> texts = new ArrayList<>();
-        for (AppliedFault fault : applied.subList(Math.max(0, applied.size() - count), applied.size())) {
-            texts.add(fault.id + " " + DurationFormat.format(context.toRunTime(fault.appliedAt())) + " " + fault.kind
-                    + " " + String.join(" ", names(fault.servers)));
-        }
-        return texts;
+        return applied.subList(Math.max(0, applied.size() - count), applied.size()).stream()
+                .map(fault -> fault.id + " " + DurationFormat.format(context.toRunTime(fault.appliedAt())) + " "
+                        + fault.kind + " " + String.join(" ", names(fault.servers)))
+                .toList();
+    }
+
+    /** Describes the reversible faults that have not been undone, such as {@code kill n1 (F1) since 5.000s}. */
+    public List<String> describeActive() {
+        return applied.stream()
+                .filter(AppliedFault::isActive)
+                .map(fault -> (fault.kind + " " + String.join(", ", names(fault.servers))).strip() + " (" + fault.id
+                        + ") since " + DurationFormat.formatMillis(context.toRunTime(fault.appliedAt())))
+                .toList();
     }
 
     /**

@@ -25,7 +25,6 @@ import wavetank.core.stream.store.StoredMessage;
 import wavetank.core.stream.store.StreamStore;
 import wavetank.sim.check.jetstream.DeletionRequests;
 import wavetank.sim.cluster.ClusterObserver;
-import wavetank.sim.cluster.SimCluster;
 import wavetank.sim.cluster.client.SimClient;
 import wavetank.sim.harness.context.RunContext;
 
@@ -51,7 +50,7 @@ public final class MessageLedger implements ClusterObserver {
     private record SentAck(
             ApiResponse.PubAck ack, AcknowledgedMessages messages, long seq, long timestamp, @Nullable SentAck next) {}
 
-    private final SimCluster cluster;
+    private final RunContext context;
 
     /** The messages by account and stream name. A recreated stream inherits the losses of its predecessor. */
     private final SortedMap<String, SortedMap<String, AcknowledgedMessages>> accounts = new TreeMap<>();
@@ -65,7 +64,7 @@ public final class MessageLedger implements ClusterObserver {
     private final Set<String> deletedStreams = new HashSet<>();
 
     public MessageLedger(RunContext context) {
-        this.cluster = context.cluster();
+        this.context = context;
     }
 
     /** Examines all streams as they are now. This does not affect the simulation. */
@@ -77,7 +76,7 @@ public final class MessageLedger implements ClusterObserver {
     }
 
     private MessageAudit.StreamAudit audit(String account, String stream, AcknowledgedMessages messages) {
-        StreamCopies copies = new StreamCopies(cluster, account, stream);
+        StreamCopies copies = new StreamCopies(context, account, stream);
         List<MessageAudit.LostMessage> lost = new ArrayList<>();
         long[] expected = {0};
         messages.forEach((seq, timestamp, ackedAt, isOverwritten) -> {
@@ -101,7 +100,7 @@ public final class MessageLedger implements ClusterObserver {
 
     @Override
     public void onPubAckSent(long now, int server, String account, Inbox to, ApiResponse.PubAck ack) {
-        ServerInspector inspector = cluster.servers().get(server).inspectorOrNull();
+        ServerInspector inspector = context.cluster().servers().get(server).inspectorOrNull();
         StreamNode replica = inspector == null || to.isNone() ? null : inspector.stream(account, ack.stream());
         if (inspector == null || replica == null || isDeleted(inspector, replica)) {
             return;
@@ -185,7 +184,7 @@ public final class MessageLedger implements ClusterObserver {
 
     /** Forgets the messages of a stream when the first server applies its deletion, except those already lost. */
     private void beforeDeletion(int server, String account, String stream) {
-        ServerInspector inspector = cluster.servers().get(server).inspectorOrNull();
+        ServerInspector inspector = context.cluster().servers().get(server).inspectorOrNull();
         StreamAssignment assignment = inspector == null ? null : inspector.assignments().stream(account, stream);
         if (assignment == null
                 || !deletionRequests.contains(account, stream)
@@ -197,7 +196,7 @@ public final class MessageLedger implements ClusterObserver {
         if (byStream == null || messages == null) {
             return;
         }
-        StreamCopies copies = new StreamCopies(cluster, account, stream);
+        StreamCopies copies = new StreamCopies(context, account, stream);
         AcknowledgedMessages lost = new AcknowledgedMessages();
         messages.forEach((seq, timestamp, ackedAt, isOverwritten) -> {
             if (!copies.isRecoverable(seq, timestamp, isOverwritten)) {

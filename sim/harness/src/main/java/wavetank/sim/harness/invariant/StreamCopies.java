@@ -4,13 +4,10 @@ import it.unimi.dsi.fastutil.longs.Long2LongMap;
 import it.unimi.dsi.fastutil.longs.Long2LongOpenHashMap;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 import wavetank.core.meta.MetaState;
 import wavetank.core.meta.StreamAssignment;
-import wavetank.core.raft.RaftMember;
-import wavetank.core.raft.RaftView;
 import wavetank.core.raft.log.Operation;
 import wavetank.core.server.JetStreamServer;
 import wavetank.core.server.ServerInspector;
@@ -19,8 +16,10 @@ import wavetank.core.stream.StreamNode;
 import wavetank.core.stream.StreamOp;
 import wavetank.core.stream.store.StoredMessage;
 import wavetank.core.stream.store.StreamStore;
-import wavetank.sim.cluster.SimCluster;
 import wavetank.sim.cluster.SimServer;
+import wavetank.sim.harness.context.ClusterInspector;
+import wavetank.sim.harness.context.RunContext;
+import wavetank.sim.model.GroupRef;
 
 /**
  * The places from which a stream can read or recover its messages at one instant.
@@ -77,7 +76,7 @@ final class StreamCopies {
         }
     }
 
-    private final SimCluster cluster;
+    private final ClusterInspector inspector;
     private final String account;
     private final String stream;
 
@@ -89,12 +88,16 @@ final class StreamCopies {
 
     private final List<Replica> replicas = new ArrayList<>();
 
-    StreamCopies(SimCluster cluster, String account, String stream) {
-        this.cluster = cluster;
+    StreamCopies(RunContext context, String account, String stream) {
+        this.inspector = context.inspector();
         this.account = account;
         this.stream = stream;
-        this.assignments = currentAssignments();
-        for (SimServer server : cluster.servers()) {
+        this.assignments = inspector
+                .committingLeader(new GroupRef.Meta())
+                .map(SimServer::inspectorOrNull)
+                .map(ServerInspector::assignments)
+                .orElse(null);
+        for (SimServer server : context.cluster().servers()) {
             ServerDisk.StreamFiles files = server.streamFiles(account, stream);
             if (files != null && (isAssigned(server, files) || isHosted(server))) {
                 Replica replica = new Replica(server, files);
@@ -141,16 +144,6 @@ final class StreamCopies {
         return message != null && message.timeMicros() == timestamp;
     }
 
-    private @Nullable MetaState currentAssignments() {
-        for (SimServer server : cluster.servers()) {
-            ServerInspector inspector = server.inspectorOrNull();
-            if (inspector != null && inspector.isMetaLeader() && canCommit(server, ServerInspector::meta)) {
-                return inspector.assignments();
-            }
-        }
-        return null;
-    }
-
     /** Returns whether the files belong to a current replica, or whether that cannot be ruled out. */
     private boolean isAssigned(SimServer server, ServerDisk.StreamFiles files) {
         if (assignments == null) {
@@ -169,37 +162,12 @@ final class StreamCopies {
     }
 
     private boolean isWorkingLeader(SimServer server, ServerDisk.StreamFiles files) {
-        ServerInspector inspector = server.inspectorOrNull();
-        StreamNode node = inspector == null ? null : inspector.stream(account, stream);
-        if (node == null || !node.isLeader() || node.isCatchingUp() || node.isHalted()) {
-            return false;
-        }
-        return node.memberOrNull() == null ? isAssigned(server, files) : canCommit(server, this::raftView);
-    }
-
-    private @Nullable RaftView raftView(ServerInspector inspector) {
-        StreamNode node = inspector.stream(account, stream);
-        RaftMember member = node == null ? null : node.memberOrNull();
-        return member == null ? null : member.view();
-    }
-
-    private boolean canCommit(SimServer leader, Function<ServerInspector, @Nullable RaftView> views) {
-        ServerInspector own = leader.inspectorOrNull();
-        RaftView view = own == null ? null : views.apply(own);
-        if (view == null || !view.isLeader()) {
-            return false;
-        }
-        int reachable = 0;
-        for (SimServer peer : cluster.servers()) {
-            ServerInspector inspector = peer.inspectorOrNull();
-            RaftView peerView = inspector == null ? null : views.apply(inspector);
-            boolean isMember = (view.peers() >>> peer.index() & 1) != 0;
-            boolean isLinked = peer == leader
-                    || (cluster.isConnected(leader, peer)
-                            && !cluster.isBlocked(leader, peer)
-                            && !cluster.isBlocked(peer, leader));
-            reachable += isMember && isLinked && peerView != null && peerView.term() <= view.term() ? 1 : 0;
-        }
-        return reachable >= view.quorumSize();
+        ServerInspector process = server.inspectorOrNull();
+        StreamNode node = process == null ? null : process.stream(account, stream);
+        return node != null
+                && !node.isCatchingUp()
+                && !node.isHalted()
+                && (node.memberOrNull() != null || isAssigned(server, files))
+                && inspector.isCommittingLeader(server, new GroupRef.Stream(GroupRef.qualify(account, stream)));
     }
 }

@@ -95,8 +95,8 @@ final class LostMessagesTest {
 
     /** Runs a timeline up to its last entry on servers n1 to n4, of which the first three hold the stream S. */
     private static MessageAudit audit(String settings, String stream, String timeline) {
-        String yaml = "scenario: t\nservers: 4\nrun for: 10m\n" + settings
-                + "\nstreams: [{name: S, subjects: [s], " + stream + "}]\ntimeline: [" + timeline + "]\n";
+        String yaml = "scenario: t\nservers: 4\nrun for: 10m\n" + settings + "\nstreams: [{name: S, subjects: [s], "
+                + stream + "}]\ntimeline: [" + timeline + "]\n";
         RecordingOutput output = new RecordingOutput();
         ScenarioRun run = new ScenarioRun(ScenarioReader.read("test.yaml", yaml), 1, CliStyle.MODERN, output, false);
         run.startInteractive();
