@@ -16,6 +16,8 @@ final class Arguments {
 
     private static final Pattern SERVER_NAME = Pattern.compile("[\\p{L}\\p{N}_][\\p{L}\\p{N}_.-]*");
 
+    private static final Pattern WILDCARD = Pattern.compile("(?<![^.])[*>](?![^.])");
+
     private Arguments() {}
 
     /** Converts a non-negative duration to µs, the resolution of virtual time, rounding down. */
@@ -58,6 +60,11 @@ final class Arguments {
         if (micros(min, "min") > micros(max, "max")) {
             throw new IllegalArgumentException("min must not exceed max (" + format(max) + "), but is " + format(min));
         }
+    }
+
+    /** Returns a subject that a pattern matches, such as {@code orders.new} for {@code orders.>}. */
+    static String literalSubject(String pattern) {
+        return WILDCARD.matcher(pattern).replaceAll("new");
     }
 
     static void requireAtLeast(long value, long min, String name) {

@@ -1210,7 +1210,7 @@ public final class ClusterAction {
 
     /**
      * Publishes one small message to the first subject of a stream, and waits for the acknowledgment. Each wildcard in
-     * the subject is replaced with {@code x}.
+     * the subject is replaced with {@code new}.
      *
      * @param stream a stream
      * @return the action
