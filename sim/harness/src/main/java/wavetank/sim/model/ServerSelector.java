@@ -1,6 +1,7 @@
 package wavetank.sim.model;
 
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** An expression that selects servers. It is resolved against the cluster state each time it is used. */
@@ -8,10 +9,14 @@ public sealed interface ServerSelector {
     /** Returns the selector in scenario syntax. */
     String text();
 
+    /** A server by name. A name that is also a keyword or a fault id is written as {@code server NAME}. */
     record Server(String name) implements ServerSelector {
+        private static final Pattern KEYWORD =
+                Pattern.compile("one|minority|majority|all|halves|bridge|majorities-ring|F\\d+");
+
         @Override
         public String text() {
-            return name;
+            return KEYWORD.matcher(name).matches() ? "server " + name : name;
         }
     }
 

@@ -29,6 +29,20 @@ public record TimelineEntry(
         expect = List.copyOf(expect);
     }
 
+    /** Creates an entry that performs the action right after the previous entry. */
+    public static TimelineEntry of(Action action) {
+        return new TimelineEntry(
+                SourceLocation.UNKNOWN,
+                new Trigger.Next(),
+                Optional.of(action),
+                OptionalLong.empty(),
+                Optional.empty(),
+                List.of(),
+                List.of(),
+                Optional.empty(),
+                Optional.empty());
+    }
+
     /**
      * Creates an entry that injects a fault {@code timeMicros} µs after the start of the timeline and, if the fault is
      * reversible, reverts it {@code durationMicros} µs later.

@@ -6,7 +6,7 @@ import wavetank.core.api.consumer.ConsumerConfig;
 import wavetank.core.api.consumer.ConsumerConfigBuilder;
 import wavetank.sim.json.capture.ConfigDiff;
 
-/** Reduces a real consumer configuration to the settings that a scenario supports. */
+/** Reduces a real consumer configuration to the settings that an import keeps. */
 final class ConsumerConverter {
     /** The server's defaults (NATS {@code setConsumerConfigDefaults}). */
     private static final long DEFAULT_ACK_WAIT_NANOS = 30_000_000_000L;
@@ -36,7 +36,7 @@ final class ConsumerConverter {
                                 ? 0
                                 : captured.ackWaitNanos())
                 .backoffNanos(captured.backoffNanos())
-                .maxDeliver(captured.maxDeliver())
+                .maxDeliver(Math.max(0, captured.maxDeliver()))
                 .maxAckPending(captured.maxAckPending() == DEFAULT_MAX_ACK_PENDING ? 0 : captured.maxAckPending());
         this.config = builder.build();
     }
@@ -49,6 +49,7 @@ final class ConsumerConverter {
     List<String> omittedSettings() {
         ConsumerConfigBuilder withDefaults = config.toBuilder()
                 .ackWaitNanos(captured.ackWaitNanos())
+                .maxDeliver(captured.maxDeliver())
                 .maxAckPending(captured.maxAckPending())
                 .maxWaiting(captured.isPull() ? DEFAULT_MAX_WAITING : 0)
                 .pauseUntil(ApiTime.ZERO);

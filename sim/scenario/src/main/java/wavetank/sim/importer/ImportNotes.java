@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import wavetank.sim.scenario.file.CommentSource;
+import wavetank.sim.model.writer.CommentSource;
 
 /**
  * The assumptions and omissions made while importing a real cluster, written as comments in the generated scenario.

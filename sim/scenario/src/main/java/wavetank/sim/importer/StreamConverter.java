@@ -24,12 +24,13 @@ import wavetank.sim.model.StreamSpec;
  */
 final class StreamConverter {
     private static final String SECTION = "streams";
-    private static final String OMITTED_NOTE = "omitted settings that scenarios do not support";
+    private static final String OMITTED_NOTE = "omitted settings that the import does not keep";
 
     /** Prefix of the metadata keys that servers set themselves. */
     private static final String SERVER_METADATA_PREFIX = "_nats.";
 
-    private static final long MAX_MESSAGE_BYTES = 1 << 20;
+    /** NATS {@code StreamDefaultDuplicatesWindow}. */
+    private static final long DEFAULT_DUPLICATE_WINDOW_NANOS = 120_000_000_000L;
 
     private final CapturedCluster captured;
     private final ImportNotes notes;
@@ -79,17 +80,31 @@ final class StreamConverter {
                         .filter(Objects::nonNull)
                         .toList())
                 .placement(placement(stream));
-        if (realConfig.maxMsgSize() > MAX_MESSAGE_BYTES) {
-            noteOmitted(realConfig.name(), "max_msg_size");
-            builder.maxMsgSize(-1);
-        }
         if (realConfig.sealed()) {
             noteOmitted(realConfig.name(), "sealed");
             builder.sealed(false);
         }
         builder.metadata(new TreeMap<>(realConfig.metadata()));
         builder.metadata().keySet().removeIf(key -> key.startsWith(SERVER_METADATA_PREFIX));
-        return builder.build();
+        return withoutServerDefaults(builder.build());
+    }
+
+    /** Unsets the fields that hold the server's default (NATS {@code checkStreamCfg}), to keep the scenario short. */
+    private static StreamConfig withoutServerDefaults(StreamConfig config) {
+        long defaultWindow = config.maxAgeNanos() > 0
+                ? Math.min(config.maxAgeNanos(), DEFAULT_DUPLICATE_WINDOW_NANOS)
+                : DEFAULT_DUPLICATE_WINDOW_NANOS;
+        return config.toBuilder()
+                .maxMsgs(Math.max(0, config.maxMsgs()))
+                .maxBytes(Math.max(0, config.maxBytes()))
+                .maxMsgsPerSubject(Math.max(0, config.maxMsgsPerSubject()))
+                .maxMsgSize(Math.max(0, config.maxMsgSize()))
+                .maxConsumers(Math.max(0, config.maxConsumers()))
+                .duplicateWindowNanos(
+                        config.duplicateWindowNanos() == defaultWindow ? 0 : config.duplicateWindowNanos())
+                .compression(config.compression().equals("none") ? "" : config.compression())
+                .persistMode(config.persistMode().equals("default") ? "" : config.persistMode())
+                .build();
     }
 
     /**
@@ -113,7 +128,7 @@ final class StreamConverter {
         if (!kept.tags().equals(requested.tags()) || !kept.cluster().equals(requested.cluster())) {
             noteOmitted(stream.config().name(), "placement constraints that its servers do not satisfy");
         }
-        return kept;
+        return kept.isEmpty() ? null : kept;
     }
 
     private static boolean matchesTag(CapturedCluster.Server server, String tag) {

@@ -12,7 +12,7 @@ import java.util.function.BooleanSupplier;
 import wavetank.sim.model.Scenario;
 import wavetank.sim.model.ScenarioException;
 import wavetank.sim.model.text.DurationFormat;
-import wavetank.sim.scenario.file.FaultWriter;
+import wavetank.sim.model.writer.ScenarioWriter;
 import wavetank.sim.scenario.file.ScenarioReader;
 import wavetank.sim.scenario.yaml.YamlNode;
 import wavetank.sim.scenario.yaml.YamlReader;
@@ -80,8 +80,10 @@ public final class ScenarioShrinker {
 
     /** Replaces the nemesis (the random fault injector) with an explicit list of the faults that it injected. */
     private YamlNode withExplicitFaults(YamlNode root) {
-        List<YamlNode> faults =
-                failure.injectedFaults().stream().map(FaultWriter::toNode).toList();
+        List<YamlNode> faults = failure.injectedFaults().stream()
+                .map(ScenarioWriter::formatFault)
+                .map(YamlWriter::parse)
+                .toList();
         return rewrite(
                 root, List.of("nemesis"), ImmutableMap.of("faults", YamlWriter.blockList(faults, root.context())));
     }

@@ -103,7 +103,7 @@ final class ScenarioImporterTest {
                 capture.replace("\"max_waiting\":512", "\"max_waiting\":5").getBytes(StandardCharsets.UTF_8);
         ScenarioImporter.Result result = CaptureFixtures.importFiles(CaptureFixtures.file("x.ndjson", changed));
         assertThat(result.notes())
-                .anyMatch(note -> note.startsWith("omitted settings that scenarios do not support:")
+                .anyMatch(note -> note.startsWith("omitted settings that the import does not keep:")
                         && note.contains("ORDERS > AUDIT (max_waiting)"));
         assertThat(result.notes()).allSatisfy(note -> assertThat(result.text().replaceAll("\n# +", " "))
                 .contains(note));
@@ -232,7 +232,7 @@ final class ScenarioImporterTest {
                     .contains(
                             "simulated as 2.12.1, but the captured servers run: 2.12.4",
                             "renamed because the original name is invalid or ambiguous in a scenario: $G = APP",
-                            "omitted settings that scenarios do not support: A (sealed)",
+                            "omitted settings that the import does not keep: A (sealed)",
                             "omitted settings that wavetank does not recognize: brand_new");
         }
     }

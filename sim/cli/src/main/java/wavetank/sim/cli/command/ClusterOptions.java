@@ -10,10 +10,11 @@ import wavetank.sim.cli.support.UsageException;
 import wavetank.sim.model.Scenario;
 import wavetank.sim.model.ScenarioBuilder;
 import wavetank.sim.model.topology.ClusterDefinition;
+import wavetank.sim.model.writer.ScenarioWriter;
 import wavetank.sim.natscli.format.CliStyle;
 import wavetank.sim.run.ScenarioRun;
 import wavetank.sim.run.output.RunOutput;
-import wavetank.sim.scenario.file.TopologyWriter;
+import wavetank.sim.scenario.file.TopologyInliner;
 
 /** Options that select the cluster to simulate, shared by several commands. */
 final class ClusterOptions {
@@ -54,8 +55,8 @@ final class ClusterOptions {
     /** Returns the scenario as YAML with the topology inlined, so that it needs no configuration files. */
     String scenarioText(String file, Scenario scenario) {
         return file.isEmpty()
-                ? TopologyWriter.format(scenario)
-                : TopologyWriter.inlineTopology(ScenarioFiles.reread(file), scenario, config.isPresent());
+                ? ScenarioWriter.format(scenario)
+                : TopologyInliner.inline(ScenarioFiles.reread(file), scenario, config.isPresent());
     }
 
     /**

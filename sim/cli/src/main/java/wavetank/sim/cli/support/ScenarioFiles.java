@@ -15,7 +15,7 @@ import wavetank.sim.model.text.SpellingSuggester;
 import wavetank.sim.model.topology.ClusterDefinition;
 import wavetank.sim.run.ScenarioRun;
 import wavetank.sim.scenario.file.ScenarioReader;
-import wavetank.sim.scenario.file.TopologyWriter;
+import wavetank.sim.scenario.file.TopologyInliner;
 
 /** Loader for scenarios and other input files. I/O errors are reported as {@link UsageException}. */
 public final class ScenarioFiles {
@@ -68,7 +68,7 @@ public final class ScenarioFiles {
      * @param overridden whether {@code --config} replaced the scenario's servers
      */
     public static String selfContainedText(Scenario scenario, boolean overridden) {
-        return TopologyWriter.inlineTopology(reread(scenario.file()), scenario, overridden);
+        return TopologyInliner.inline(reread(scenario.file()), scenario, overridden);
     }
 
     /** Reads a file for the second time. Fails for a pipe, which can be read only once. */

@@ -12,6 +12,8 @@ import wavetank.core.kernel.Micros;
 public final class DurationFormat {
     private static final String SYNTAX_HINT = "expected a value such as 250us, 1ms, 5s, 2m, 1h or 1m30s";
     private static final Pattern PART = Pattern.compile("(\\d{1,18}(?:\\.\\d{1,9})?)(us|µs|μs|ms|s|m|h)");
+    private static final Pattern NANOSECONDS = Pattern.compile("-?\\d{1,19}ns");
+    private static final int NANOS_PER_MICRO = 1_000;
     private static final Pattern BARE_NUMBER = Pattern.compile("-?\\d+(\\.\\d+)?");
     private static final CharMatcher ZERO = CharMatcher.is('0');
     private static final BigDecimal MAX_MICROS =
@@ -39,6 +41,30 @@ public final class DurationFormat {
             return -parseUnsigned(s.substring(1), s);
         }
         return parseUnsigned(s.startsWith("+") ? s.substring(1) : s, s);
+    }
+
+    /**
+     * Parses a duration of an API record into nanoseconds. Besides the syntax of {@link #parseSigned}, it accepts a whole
+     * number of nanoseconds, such as {@code 1500ns}.
+     */
+    public static long parseNanos(String text) {
+        String s = text.strip();
+        if (!NANOSECONDS.matcher(s).matches()) {
+            return parseSigned(s) * NANOS_PER_MICRO;
+        }
+        try {
+            return Long.parseLong(s.substring(0, s.length() - 2));
+        } catch (NumberFormatException e) {
+            throw invalid(s, "must not exceed 292 years");
+        }
+    }
+
+    /** Formats a duration in nanoseconds exactly, in the syntax of {@link #parseNanos}. */
+    public static String formatNanos(long nanos) {
+        long micros = nanos / NANOS_PER_MICRO;
+        return nanos % NANOS_PER_MICRO == 0 && Math.abs(micros) <= MAX_MICROS.longValueExact()
+                ? formatCompact(micros)
+                : nanos + "ns";
     }
 
     private static long parseUnsigned(String unsigned, String original) {

@@ -1,5 +1,6 @@
 package wavetank.sim.model.text;
 
+import com.google.common.primitives.Longs;
 import java.math.BigDecimal;
 import java.util.Locale;
 import java.util.Map;
@@ -8,7 +9,7 @@ import java.util.regex.Pattern;
 
 /** Parsing and formatting of byte sizes. */
 public final class SizeFormat {
-    private static final Pattern SIZE = Pattern.compile("(\\d{1,18}(?:\\.\\d{1,9})?)\\s?([KMGT]i?B|B|)");
+    private static final Pattern SIZE = Pattern.compile("(\\d{1,19}(?:\\.\\d{1,9})?)\\s?([KMGT]i?B|B|)");
     private static final Map<String, Long> UNITS = Map.of(
             "", 1L,
             "B", 1L,
@@ -21,11 +22,20 @@ public final class SizeFormat {
             "GiB", 1L << 30,
             "TiB", 1L << 40);
 
+    private static final long MAX_BYTES = 1L << 60;
+    private static final String SIZE_HINT = "expected a value such as 256B, 4KiB or 1MB";
+
     private SizeFormat() {}
 
     /** Parses {@code 256B}, {@code 4KiB}, {@code 1MB} or a plain number of bytes. */
     public static long parse(String text) {
-        return parse(text, text, "size", "expected a value such as 256B, 4KiB or 1MB");
+        return parse(text, text, "size", SIZE_HINT, MAX_BYTES);
+    }
+
+    /** Parses a size limit of an API record: a size of up to 2<sup>63</sup>−1 bytes, or a negative number. */
+    public static long parseLimit(String text) {
+        Long number = Longs.tryParse(text.strip());
+        return number != null ? number : parse(text, text, "size", SIZE_HINT, Long.MAX_VALUE);
     }
 
     /** Parses a bandwidth such as {@code 1MB/s} into bytes per second. */
@@ -35,7 +45,7 @@ public final class SizeFormat {
         if (!s.endsWith("/s")) {
             throw new SyntaxException(0, "invalid bandwidth '" + text + "': " + expected);
         }
-        long bytes = parse(s.substring(0, s.length() - 2), text, "bandwidth", expected);
+        long bytes = parse(s.substring(0, s.length() - 2), text, "bandwidth", expected, MAX_BYTES);
         if (bytes == 0) {
             throw new SyntaxException(
                     0, "invalid bandwidth '" + text + "': must be greater than 0 (use 'partition' to cut a link)");
@@ -43,7 +53,7 @@ public final class SizeFormat {
         return bytes;
     }
 
-    private static long parse(String s, String text, String kind, String expected) {
+    private static long parse(String s, String text, String kind, String expected, long maxBytes) {
         Matcher size = SIZE.matcher(s.strip());
         if (!size.matches()) {
             throw new SyntaxException(0, "invalid " + kind + " '" + text + "': " + expected);
@@ -52,8 +62,11 @@ public final class SizeFormat {
         if (bytes.stripTrailingZeros().scale() > 0) {
             throw new SyntaxException(0, "invalid " + kind + " '" + text + "': must be a whole number of bytes");
         }
-        if (bytes.compareTo(BigDecimal.valueOf(1L << 60)) > 0) {
-            throw new SyntaxException(0, "invalid " + kind + " '" + text + "': must not exceed 1 EiB");
+        if (bytes.compareTo(BigDecimal.valueOf(maxBytes)) > 0) {
+            throw new SyntaxException(
+                    0,
+                    "invalid " + kind + " '" + text + "': must not exceed "
+                            + formatRounded(maxBytes).replace(".0", ""));
         }
         return bytes.longValueExact();
     }

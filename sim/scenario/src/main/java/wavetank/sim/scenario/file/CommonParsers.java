@@ -1,8 +1,14 @@
 package wavetank.sim.scenario.file;
 
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import wavetank.sim.model.Condition;
@@ -42,9 +48,31 @@ final class CommonParsers {
     static final NodeParser<Rate> RATE = NodeParsers.parsed(RateParser::parse, "100/s");
 
     private static final Pattern SUBJECT_SYNTAX = Pattern.compile("(?!\\.)[^\\s]*[^\\s.]");
-    static final NodeParser<String> SUBJECT_PATTERN = NodeParsers.parsed(CommonParsers::parseSubject, "orders.>");
+    static final NodeParser<String> SUBJECT_PATTERN =
+            apiText(NodeParsers.parsed(CommonParsers::parseSubject, "orders.>"));
     /** A limit, where -1 means unlimited. */
-    static final NodeParser<Integer> INT_LIMIT = NodeParsers.intRange(-1, Integer.MAX_VALUE);
+    static final NodeParser<Integer> INT_LIMIT = apiInt(NodeParsers.intRange(-1, Integer.MAX_VALUE));
+
+    /** A sequence or count of an API record. */
+    static final NodeParser<Long> UNSIGNED = apiLong(NodeParsers.longRange(0, Long.MAX_VALUE));
+
+    /** A size limit in bytes, where -1 means unlimited. */
+    static final NodeParser<Long> SIZE_LIMIT = unlessInRequest(
+            NodeParsers.parsed(text -> text.equals("-1") ? -1 : SizeFormat.parse(text), "1GiB", "-1"),
+            NodeParsers.parsed(SizeFormat::parseLimit));
+
+    /** Like {@link #SIZE_LIMIT}, but for a 32-bit field. */
+    static final NodeParser<Integer> INT_SIZE_LIMIT = NodeParsers.of(CommonParsers::intSizeLimit, SIZE_LIMIT.schema());
+
+    /** A duration of an API record, in nanoseconds. */
+    static final NodeParser<Long> NANOS = apiNanos(DURATION);
+
+    static final NodeParser<Long> POSITIVE_NANOS = apiNanos(POSITIVE_DURATION);
+
+    static final NodeParser<Instant> TIME = NodeParsers.parsed(CommonParsers::parseTime, "2026-01-01T00:00:00Z");
+
+    static final NodeParser<SortedMap<String, String>> METADATA =
+            NodeParsers.of(CommonParsers::metadata, new NodeSchema.Any());
 
     static final NodeParser<LatencySpec> LATENCY = NodeParsers.of(
             CommonParsers::latency,
@@ -120,8 +148,67 @@ final class CommonParsers {
         return text;
     }
 
-    static long toNanos(long micros) {
-        return micros * 1_000;
+    /**
+     * Returns a parser for a field of an API record. It uses {@code validating}, except in a request (see
+     * {@link ParseContext#isInRequest}).
+     */
+    static <T> NodeParser<T> unlessInRequest(NodeParser<T> validating, NodeParser<T> lenient) {
+        return NodeParsers.of(
+                value -> (value.context().isInRequest() ? lenient : validating).parse(value), validating.schema());
+    }
+
+    static NodeParser<String> apiText(NodeParser<String> validating) {
+        return unlessInRequest(validating, NodeParsers.anyText());
+    }
+
+    static NodeParser<Integer> apiInt(NodeParser<Integer> validating) {
+        return unlessInRequest(validating, NodeParsers.intRange(Integer.MIN_VALUE, Integer.MAX_VALUE));
+    }
+
+    static NodeParser<Long> apiLong(NodeParser<Long> validating) {
+        return unlessInRequest(validating, NodeParsers.longRange(Long.MIN_VALUE, Long.MAX_VALUE));
+    }
+
+    private static NodeParser<Long> apiNanos(NodeParser<Long> validating) {
+        return NodeParsers.of(
+                value -> {
+                    if (!value.context().isInRequest() && !value.text().matches("\\d+ns")) {
+                        validating.parse(value);
+                    }
+                    return value.parse(DurationFormat::parseNanos);
+                },
+                validating.schema());
+    }
+
+    private static int intSizeLimit(YamlNode value) {
+        long bytes = SIZE_LIMIT.parse(value);
+        if (bytes != (int) bytes) {
+            throw value.error("invalid size '" + value.text() + "': must be less than 2GiB");
+        }
+        return (int) bytes;
+    }
+
+    private static Instant parseTime(String text) {
+        try {
+            return OffsetDateTime.parse(text).toInstant();
+        } catch (DateTimeException e) {
+            throw new SyntaxException(
+                    0, "invalid time '" + text + "': expected RFC 3339, such as 2026-01-01T00:00:00Z");
+        }
+    }
+
+    private static SortedMap<String, String> metadata(YamlNode value) {
+        SortedMap<String, String> metadata = new TreeMap<>();
+        value.pairs()
+                .forEach(pair -> metadata.put(pair.key().keyText(), pair.value().text()));
+        return metadata;
+    }
+
+    /** Returns a parser for the constants of an API enum, by their names in lower case. */
+    static <E extends Enum<E>> NodeParser<E> constants(String kind, List<E> constants) {
+        Map<String, E> byName = new LinkedHashMap<>();
+        constants.forEach(constant -> byName.put(constant.name().toLowerCase(Locale.ROOT), constant));
+        return NodeParsers.choice(kind, byName);
     }
 
     static TemplateParser templateParser(YamlNode value) {

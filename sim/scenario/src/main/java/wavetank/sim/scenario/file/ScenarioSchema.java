@@ -2,7 +2,6 @@ package wavetank.sim.scenario.file;
 
 import java.time.DateTimeException;
 import java.time.Instant;
-import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.util.List;
 import wavetank.sim.model.AllowedAnomaly;
@@ -56,7 +55,7 @@ final class ScenarioSchema {
             "Random seeds; the scenario runs once per seed. Default: 1.");
     private static final Key<Instant> EPOCH = Key.optional(
             "epoch",
-            NodeParsers.parsed(ScenarioSchema::epoch, "2026-01-01T00:00:00Z"),
+            CommonParsers.TIME,
             "Wall-clock time at which the simulation starts. Default: 2026-01-01T00:00:00Z.");
     private static final Key<ZoneId> ZONE = Key.optional(
             "zone",
@@ -100,7 +99,7 @@ final class ScenarioSchema {
             Key.optional("nemesis", NodeParsers.lazy(() -> VerificationParser.NEMESIS), "Random faults.");
     private static final Key<Long> RUN_FOR = Key.optional(
             "run for",
-            CommonParsers.POSITIVE_DURATION,
+            CommonParsers.DURATION,
             "Length of the run from time zero. Default: until 30s after the last timeline entry.");
     private static final Key<SettleSpec> SETTLE = Key.optional(
             "settle",
@@ -264,15 +263,6 @@ final class ScenarioSchema {
             throw new SyntaxException(0, "unsupported format version " + text + ": expected 1");
         }
         return text;
-    }
-
-    private static Instant epoch(String text) {
-        try {
-            return OffsetDateTime.parse(text).toInstant();
-        } catch (DateTimeException e) {
-            throw new SyntaxException(
-                    0, "invalid time '" + text + "': expected RFC 3339, such as 2026-01-01T00:00:00Z");
-        }
     }
 
     private static ZoneId zone(String text) {

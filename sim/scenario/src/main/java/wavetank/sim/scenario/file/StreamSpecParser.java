@@ -1,11 +1,10 @@
 package wavetank.sim.scenario.file;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import wavetank.core.api.common.ApiTime;
 import wavetank.core.api.common.Placement;
@@ -31,9 +30,7 @@ import wavetank.sim.scenario.yaml.MapParser;
 import wavetank.sim.scenario.yaml.NameKind;
 import wavetank.sim.scenario.yaml.NodeParser;
 import wavetank.sim.scenario.yaml.NodeParsers;
-import wavetank.sim.scenario.yaml.NodeSchema;
 import wavetank.sim.scenario.yaml.ParsedFields;
-import wavetank.sim.scenario.yaml.YamlNode;
 
 /**
  * Parser for the {@code streams} section. A key that has the same name as a JetStream API field sets that field of the
@@ -50,37 +47,32 @@ final class StreamSpecParser {
     /** Minimum storage overhead per message, in bytes. */
     private static final int MESSAGE_OVERHEAD = 30;
 
-    private static final NodeParser<Long> LONG_LIMIT = NodeParsers.longRange(-1, Long.MAX_VALUE);
-    private static final NodeParser<Long> SIZE_LIMIT =
-            NodeParsers.parsed(text -> text.equals("-1") ? -1 : SizeFormat.parse(text), "1GiB", "-1");
-    private static final NodeParser<Long> DURATION_NANOS =
-            NodeParsers.map(CommonParsers.DURATION, CommonParsers::toNanos);
-    private static final NodeParser<Integer> REPLICA_COUNT = NodeParsers.intRange(1, 5);
+    private static final NodeParser<Long> LONG_LIMIT = CommonParsers.apiLong(NodeParsers.longRange(-1, Long.MAX_VALUE));
+    private static final NodeParser<Integer> REPLICA_COUNT = CommonParsers.apiInt(NodeParsers.intRange(1, 5));
+    private static final NodeParser<String> TEXT = CommonParsers.apiText(NodeParsers.text());
 
-    private static final Key<String> SRC = Key.required("src", NodeParsers.text(), "Source subject pattern.");
-    private static final Key<String> DEST = Key.optional("dest", NodeParsers.text(), "Destination subject pattern.");
+    private static final Key<String> SRC = Key.optional("src", TEXT, "Source subject pattern. Default: all subjects.");
+    private static final Key<String> DEST = Key.optional("dest", TEXT, "Destination subject pattern.");
     private static final Key<Boolean> HEADERS_ONLY =
             Key.optional("headers_only", NodeParsers.yesNo(), "Republishes only the headers.");
     private static final NodeParser<SubjectTransform> TRANSFORM =
-            MapParser.of(fields -> new SubjectTransform(fields.get(SRC), fields.get(DEST, "")), SRC, DEST);
+            MapParser.of(fields -> new SubjectTransform(fields.get(SRC, ""), fields.get(DEST, "")), SRC, DEST);
     private static final NodeParser<Republish> REPUBLISH = MapParser.of(
-            fields -> new Republish(fields.get(SRC), fields.get(DEST, ""), fields.get(HEADERS_ONLY, false)),
+            fields -> new Republish(fields.get(SRC, ""), fields.get(DEST, ""), fields.get(HEADERS_ONLY, false)),
             SRC,
             DEST,
             HEADERS_ONLY);
 
     private static final Key<String> SOURCE_NAME =
-            Key.required("name", CommonParsers.STREAM, "Name of the origin stream.");
+            Key.required("name", CommonParsers.apiText(CommonParsers.STREAM), "Name of the origin stream.");
     private static final Key<Long> START_SEQ =
-            Key.optional("opt_start_seq", NodeParsers.longRange(0, Long.MAX_VALUE), "First sequence to replicate.");
+            Key.optional("opt_start_seq", CommonParsers.UNSIGNED, "First sequence to replicate.");
     private static final Key<String> SOURCE_FILTER =
             Key.optional("filter_subject", CommonParsers.SUBJECT_PATTERN, "Replicates only matching subjects.");
     private static final Key<List<SubjectTransform>> TRANSFORMS = Key.optional(
             "subject_transforms", NodeParsers.list(TRANSFORM), "Subject transforms for replicated messages.");
-    private static final Key<String> EXTERNAL_API =
-            Key.required("api", NodeParsers.text(), "API prefix of the origin.");
-    private static final Key<String> EXTERNAL_DELIVER =
-            Key.optional("deliver", NodeParsers.text(), "Delivery subject prefix.");
+    private static final Key<String> EXTERNAL_API = Key.required("api", TEXT, "API prefix of the origin.");
+    private static final Key<String> EXTERNAL_DELIVER = Key.optional("deliver", TEXT, "Delivery subject prefix.");
     private static final Key<ExternalStream> EXTERNAL = Key.optional(
             "external",
             MapParser.of(
@@ -88,20 +80,50 @@ final class StreamSpecParser {
                     EXTERNAL_API,
                     EXTERNAL_DELIVER),
             "Access to an origin in another account.");
+    private static final Key<Instant> START_TIME =
+            Key.optional("opt_start_time", CommonParsers.TIME, "Time of the first message to replicate.");
+    private static final Key<String> SOURCE_CONSUMER_NAME = Key.required("name", TEXT, "Consumer name.");
+    private static final Key<String> SOURCE_DELIVER_SUBJECT =
+            Key.required("deliver_subject", TEXT, "The consumer's delivery subject.");
+    private static final Key<StreamSource.SourceConsumer> SOURCE_CONSUMER = Key.optional(
+            "consumer",
+            MapParser.of(
+                    fields -> new StreamSource.SourceConsumer(
+                            fields.get(SOURCE_CONSUMER_NAME), fields.get(SOURCE_DELIVER_SUBJECT)),
+                    SOURCE_CONSUMER_NAME,
+                    SOURCE_DELIVER_SUBJECT),
+            "An existing push consumer of the origin that delivers the messages.");
     private static final NodeParser<StreamSource> STREAM_SOURCE = MapParser.of(
-                    StreamSpecParser::source, SOURCE_NAME, START_SEQ, SOURCE_FILTER, TRANSFORMS, EXTERNAL)
+                    StreamSpecParser::source,
+                    SOURCE_NAME,
+                    START_SEQ,
+                    START_TIME,
+                    SOURCE_FILTER,
+                    TRANSFORMS,
+                    EXTERNAL,
+                    SOURCE_CONSUMER)
             .withShorthand(SOURCE_NAME);
 
-    private static final Key<String> PLACEMENT_CLUSTER =
-            Key.optional("cluster", CommonParsers.nameReference(NameKind.CLUSTER), "Cluster that hosts the replicas.");
-    private static final Key<List<String>> PLACEMENT_TAGS =
-            Key.optional("tags", TopologyParser.TAGS, "Tags that the servers must have.");
-    private static final NodeParser<Placement> PLACEMENT = MapParser.of(
-            fields -> new Placement(fields.get(PLACEMENT_CLUSTER, ""), fields.get(PLACEMENT_TAGS, List.of()), ""),
+    private static final Key<String> PLACEMENT_CLUSTER = Key.optional(
+            "cluster",
+            CommonParsers.apiText(CommonParsers.nameReference(NameKind.CLUSTER)),
+            "Cluster that hosts the replicas.");
+    private static final Key<List<String>> PLACEMENT_TAGS = Key.optional(
+            "tags",
+            CommonParsers.unlessInRequest(TopologyParser.TAGS, NodeParsers.oneOrMore(TEXT)),
+            "Tags that the servers must have.");
+    private static final Key<String> PLACEMENT_PREFERRED =
+            Key.optional("preferred", TEXT, "Preferred leader. Servers accept it only in a step-down.");
+    static final NodeParser<Placement> PLACEMENT = MapParser.of(
+            fields -> new Placement(
+                    fields.get(PLACEMENT_CLUSTER, ""),
+                    fields.get(PLACEMENT_TAGS, List.of()),
+                    fields.get(PLACEMENT_PREFERRED, "")),
             PLACEMENT_CLUSTER,
-            PLACEMENT_TAGS);
+            PLACEMENT_TAGS,
+            PLACEMENT_PREFERRED);
     private static final Key<Long> INACTIVE_THRESHOLD =
-            Key.optional("inactive_threshold", DURATION_NANOS, "Idle time after which a consumer is deleted.");
+            Key.optional("inactive_threshold", CommonParsers.NANOS, "Idle time after which a consumer is deleted.");
     private static final Key<Integer> MAX_ACK_PENDING =
             Key.optional("max_ack_pending", CommonParsers.INT_LIMIT, "Maximum number of unacknowledged messages.");
     private static final NodeParser<ConsumerLimits> CONSUMER_LIMITS = MapParser.of(
@@ -111,7 +133,8 @@ final class StreamSpecParser {
 
     private static final Key<String> NAME = Key.required(
             "name",
-            CommonParsers.nameDeclaration(NameKind.STREAM, text -> NameParser.validateAssetName("stream", text)),
+            CommonParsers.apiText(CommonParsers.nameDeclaration(
+                    NameKind.STREAM, text -> NameParser.validateAssetName("stream", text))),
             "Stream name.");
     private static final Key<Integer> REPLICAS =
             Key.optional("replicas", REPLICA_COUNT, "Number of replicas. Default: 1.");
@@ -145,14 +168,14 @@ final class StreamSpecParser {
                     "Whether a full stream discards old messages or rejects new ones. Default: old.",
                     (c, v) -> c.discard(v)),
             setting("max_msgs", LONG_LIMIT, "Maximum number of messages.", (c, v) -> c.maxMsgs(v)),
-            setting("max_bytes", SIZE_LIMIT, "Maximum total size.", (c, v) -> c.maxBytes(v)),
-            setting("max_age", DURATION_NANOS, "Maximum message age.", (c, v) -> c.maxAgeNanos(v)),
+            setting("max_bytes", CommonParsers.SIZE_LIMIT, "Maximum total size.", (c, v) -> c.maxBytes(v)),
+            setting("max_age", CommonParsers.NANOS, "Maximum message age.", (c, v) -> c.maxAgeNanos(v)),
             setting(
                     "max_msgs_per_subject",
                     LONG_LIMIT,
                     "Maximum number of messages per subject.",
                     (c, v) -> c.maxMsgsPerSubject(v)),
-            setting("max_msg_size", CommonParsers.MESSAGE_SIZE, "Maximum message size.", (c, v) -> c.maxMsgSize(v)),
+            setting("max_msg_size", CommonParsers.INT_SIZE_LIMIT, "Maximum message size.", (c, v) -> c.maxMsgSize(v)),
             setting(
                     "max_consumers",
                     CommonParsers.INT_LIMIT,
@@ -160,23 +183,20 @@ final class StreamSpecParser {
                     (c, v) -> c.maxConsumers(v)),
             setting(
                     "duplicate_window",
-                    DURATION_NANOS,
+                    CommonParsers.NANOS,
                     "How long message ids are tracked for deduplication.",
                     (c, v) -> c.duplicateWindowNanos(v)),
-            setting("description", NodeParsers.text(), "Description.", (c, v) -> c.description(v)),
+            setting("description", NodeParsers.anyText(), "Description.", (c, v) -> c.description(v)),
             setting("mirror", STREAM_SOURCE, "Stream to mirror.", (c, v) -> c.mirror(v)),
             setting("sources", NodeParsers.oneOrMore(STREAM_SOURCE), "Streams to source from.", (c, v) -> c.sources(v)),
             new Setting<>(PLACEMENT_KEY, (c, v) -> c.placement(v)),
             setting(
                     "compression",
-                    CommonParsers.keywords("compression", Map.entry("none", "none"), Map.entry("s2", "s2")),
+                    CommonParsers.apiText(
+                            CommonParsers.keywords("compression", Map.entry("none", "none"), Map.entry("s2", "s2"))),
                     "Compression of message blocks.",
                     (c, v) -> c.compression(v)),
-            setting(
-                    "first_seq",
-                    NodeParsers.longRange(0, Long.MAX_VALUE),
-                    "Sequence of the first message.",
-                    (c, v) -> c.firstSeq(v)),
+            setting("first_seq", CommonParsers.UNSIGNED, "Sequence of the first message.", (c, v) -> c.firstSeq(v)),
             setting(
                     "subject_transform",
                     TRANSFORM,
@@ -190,6 +210,7 @@ final class StreamSpecParser {
                     "discard_new_per_subject",
                     "Applies 'discard: new' to the per-subject limit.",
                     (c, v) -> c.discardNewPerSubject(v)),
+            flag("sealed", "Forbids all changes. Servers accept it only in an update.", (c, v) -> c.sealed(v)),
             flag("deny_delete", "Forbids deleting messages.", (c, v) -> c.denyDelete(v)),
             flag("deny_purge", "Forbids purging.", (c, v) -> c.denyPurge(v)),
             flag("allow_rollup_hdrs", "Allows the Nats-Rollup header.", (c, v) -> c.allowRollup(v)),
@@ -200,13 +221,13 @@ final class StreamSpecParser {
             flag("allow_batched", "Allows fast batch publishing.", (c, v) -> c.allowBatched(v)),
             setting(
                     "subject_delete_marker_ttl",
-                    DURATION_NANOS,
+                    CommonParsers.NANOS,
                     "TTL of subject delete markers.",
                     (c, v) -> c.subjectDeleteMarkerTtlNanos(v)),
             setting(
                     "persist_mode",
-                    CommonParsers.keywords(
-                            "persist_mode", Map.entry("default", "default"), Map.entry("async", "async")),
+                    CommonParsers.apiText(CommonParsers.keywords(
+                            "persist_mode", Map.entry("default", "default"), Map.entry("async", "async"))),
                     "With async, the stream ignores 'sync_interval: always'.",
                     (c, v) -> c.persistMode(v)),
             setting(
@@ -214,11 +235,7 @@ final class StreamSpecParser {
                     CONSUMER_LIMITS,
                     "Limits for the stream's consumers.",
                     (c, v) -> c.consumerLimits(v)),
-            setting(
-                    "metadata",
-                    NodeParsers.of(StreamSpecParser::metadata, new NodeSchema.Any()),
-                    "Map of metadata strings.",
-                    (c, v) -> c.metadata(v)));
+            setting("metadata", CommonParsers.METADATA, "Map of metadata strings.", (c, v) -> c.metadata(v)));
 
     private static final Key<String> ACCOUNT = Key.optional(
             "account", CommonParsers.nameReference(NameKind.ACCOUNT), "Owning account. Default: the first account.");
@@ -245,16 +262,9 @@ final class StreamSpecParser {
     private StreamSpecParser() {}
 
     private static List<Key<?>> streamKeys() {
-        List<Key<?>> keys = new ArrayList<>();
-        keys.add(NAME);
-        SETTINGS.forEach(setting -> keys.add(setting.key()));
+        List<Key<?>> keys = configKeys();
         keys.addAll(List.of(ACCOUNT, MESSAGES, PLACED_ON, LEADER, CONSUMERS));
         return keys;
-    }
-
-    /** Returns the names of all stream keys. */
-    static List<String> keys() {
-        return streamKeys().stream().map(Key::name).toList();
     }
 
     private static <T> Setting<T> setting(
@@ -267,31 +277,37 @@ final class StreamSpecParser {
         return setting(name, NodeParsers.yesNo(), description, setter);
     }
 
-    private static SortedMap<String, String> metadata(YamlNode value) {
-        SortedMap<String, String> metadata = new TreeMap<>();
-        value.pairs()
-                .forEach(pair -> metadata.put(pair.key().keyText(), pair.value().text()));
-        return metadata;
-    }
-
     private static StreamSource source(ParsedFields fields) {
         return new StreamSource(
                 fields.get(SOURCE_NAME),
                 fields.get(START_SEQ, 0L),
-                ApiTime.ZERO,
+                fields.get(START_TIME, ApiTime.ZERO),
                 fields.get(SOURCE_FILTER, ""),
                 fields.get(TRANSFORMS, List.of()),
-                fields.find(EXTERNAL).orElse(null));
+                fields.find(EXTERNAL).orElse(null),
+                fields.find(SOURCE_CONSUMER).orElse(null));
     }
 
-    private static StreamSpec stream(ParsedFields fields) {
+    /** Returns the keys that {@link #config} reads. */
+    static List<Key<?>> configKeys() {
+        List<Key<?>> keys = new ArrayList<>();
+        keys.add(NAME);
+        SETTINGS.forEach(setting -> keys.add(setting.key()));
+        return keys;
+    }
+
+    static StreamConfig config(ParsedFields fields) {
         StreamConfigBuilder builder =
                 StreamConfig.builder().name(fields.get(NAME)).numReplicas(1);
         SETTINGS.forEach(setting -> setting.apply(fields, builder));
+        return builder.build();
+    }
+
+    private static StreamSpec stream(ParsedFields fields) {
         StreamSpec stream = new StreamSpec(
                 fields.node().location(),
                 fields.get(ACCOUNT, fields.context().defaultAccount()),
-                builder.build(),
+                config(fields),
                 fields.find(MESSAGES),
                 fields.get(PLACED_ON, List.of()),
                 fields.find(LEADER),

@@ -165,7 +165,10 @@ final class TimelineParser {
     private static TimelineEntry entry(ParsedFields fields) {
         Trigger trigger = trigger(fields);
         Optional<Action> action = action(fields);
-        if (action.isEmpty() && !(trigger instanceof Trigger.After) && !(trigger instanceof Trigger.OnCondition)) {
+        if (action.isEmpty()
+                && !fields.has(EXPECT)
+                && !(trigger instanceof Trigger.After)
+                && !(trigger instanceof Trigger.OnCondition)) {
             throw fields.node().error("an entry requires an action, such as 'kill: n1'");
         }
         checkOptions(fields, action);

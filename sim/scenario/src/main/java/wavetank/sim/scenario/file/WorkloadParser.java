@@ -1,5 +1,6 @@
 package wavetank.sim.scenario.file;
 
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -263,11 +264,13 @@ final class WorkloadParser {
         if (text.equals("all") || text.equals("none")) {
             return text.equals("all") ? 1 : 0;
         }
-        if (!text.matches("\\d{1,3}%") || Integer.parseInt(text.substring(0, text.length() - 1)) > 100) {
+        BigDecimal percent =
+                text.matches("\\d{1,3}(\\.\\d+)?%") ? new BigDecimal(text.substring(0, text.length() - 1)) : null;
+        if (percent == null || percent.doubleValue() > 100) {
             throw new SyntaxException(
                     0, "invalid ack fraction '" + text + "': expected all, none or a percentage such as 90%");
         }
-        return Integer.parseInt(text.substring(0, text.length() - 1)) / 100.0;
+        return percent.movePointLeft(2).doubleValue();
     }
 
     private static String parseLiteralSubject(String text) {

@@ -7,7 +7,7 @@ import wavetank.sim.model.text.SyntaxException;
 /** Parser for the names in a scenario. The methods throw {@link SyntaxException} for an invalid name. */
 public final class NameParser {
     /** NATS stream and consumer names cannot contain spaces, dots, wildcards or path separators. */
-    private static final Pattern ASSET = Pattern.compile("[^\\s.*>/\\\\:,\\[\\]{}]{1,255}");
+    private static final Pattern ASSET = Pattern.compile("[^\\s.*>/\\\\]{1,255}");
 
     private static final Pattern SERVER = Pattern.compile("[\\p{L}\\p{N}_][\\p{L}\\p{N}_.-]*");
     private static final Pattern LABEL = Pattern.compile("[A-Za-z_][A-Za-z0-9_-]*");
@@ -18,7 +18,7 @@ public final class NameParser {
     public static String validateAssetName(String kind, String text) {
         if (!ASSET.matcher(text).matches()) {
             throw new SyntaxException(
-                    0, "invalid " + kind + " name '" + text + "': must not contain spaces or any of . * > / \\ : ,");
+                    0, "invalid " + kind + " name '" + text + "': must not contain spaces or any of . * > / \\");
         }
         return text;
     }

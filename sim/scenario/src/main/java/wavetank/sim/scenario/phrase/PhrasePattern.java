@@ -92,7 +92,8 @@ final class PhrasePattern<T> {
     private static String slotRegex(String slot) {
         return switch (slot) {
             case "group" -> "([^\\s>]+(?:\\s*>\\s*[^\\s>]+)?)";
-            case "stream", "number", "time", "name" -> "([^\\s:]+)";
+            case "stream" -> "(\\S+?)";
+            case "number", "time", "name" -> "([^\\s:]+)";
             case "fault" -> "(F\\d+)";
             case "compare", "limit" -> "\\s*([:<>=].*|between\\s.*)";
             default -> "(.+?)";

@@ -5,11 +5,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import wavetank.core.kernel.Micros;
 import wavetank.sim.model.Rate;
+import wavetank.sim.model.text.DurationFormat;
 import wavetank.sim.model.text.SyntaxException;
 
-/** Parser for rates such as {@code 100/s}, {@code 6/m} and {@code 0.5/s}. */
+/** Parser for rates such as {@code 100/s}, {@code 6/m}, {@code 0.5/s} and {@code 1/250ms}. */
 public final class RateParser {
-    private static final Pattern RATE = Pattern.compile("(\\d{1,7})(?:\\.(\\d{1,3}))?\\s?/\\s?(ms|s|m|h)");
+    private static final Pattern RATE =
+            Pattern.compile("(\\d{1,10})(?:\\.(\\d{1,3}))?\\s?/\\s?(ms|s|m|h|[1-9][\\w.]*[smh])");
 
     private RateParser() {}
 
@@ -26,7 +28,12 @@ public final class RateParser {
                     0, "invalid rate '" + text.strip() + "': must be greater than 0 (omit the workload instead)");
         }
         long scale = BigDecimal.ONE.scaleByPowerOfTen(fraction.length()).longValueExact();
-        return new Rate(events, unitMicros(rate.group(3)) * scale);
+        long periodMicros = unitMicros(rate.group(3)) * scale;
+        if (events > Long.MAX_VALUE / periodMicros) {
+            throw new SyntaxException(
+                    0, "invalid rate '" + text.strip() + "': use a smaller number and a shorter period");
+        }
+        return new Rate(events, periodMicros);
     }
 
     private static long unitMicros(String unit) {
@@ -34,7 +41,8 @@ public final class RateParser {
             case "ms" -> Micros.MILLISECOND;
             case "s" -> Micros.SECOND;
             case "m" -> Micros.MINUTE;
-            default -> Micros.HOUR;
+            case "h" -> Micros.HOUR;
+            default -> DurationFormat.parse(unit);
         };
     }
 }

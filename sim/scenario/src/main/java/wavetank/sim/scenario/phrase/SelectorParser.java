@@ -29,6 +29,7 @@ public final class SelectorParser {
             PhrasePattern.of(
                     "non-replicas of <group>",
                     s -> new ServerSelector.NonReplicasOf(s.read(0, NameParser::parseGroup))),
+            PhrasePattern.of("server <name>", s -> new ServerSelector.Server(s.text(0))),
             PhrasePattern.of("cluster <name>", s -> new ServerSelector.InCluster(s.text(0))),
             PhrasePattern.of("tag <text>", s -> new ServerSelector.Tagged(s.text(0))),
             PhrasePattern.of("any of [<list>]", s -> new ServerSelector.AnyOf(s.read(0, SelectorParser::parseList))),

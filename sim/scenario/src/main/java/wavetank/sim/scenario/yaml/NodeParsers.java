@@ -1,5 +1,6 @@
 package wavetank.sim.scenario.yaml;
 
+import com.google.common.primitives.Longs;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -7,13 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import wavetank.sim.model.text.Keyword;
 import wavetank.sim.model.text.SpellingSuggester;
 
 /** Basic node parsers and combinators. */
 public final class NodeParsers {
-    private static final Pattern INTEGER = Pattern.compile("[-+]?\\d{1,18}");
 
     private NodeParsers() {}
 
@@ -55,6 +54,11 @@ public final class NodeParsers {
         return of(NodeParsers::parseNonBlank, new NodeSchema.Text(List.of(), List.of(examples)));
     }
 
+    /** Returns a parser for any string, including an empty one. */
+    public static NodeParser<String> anyText(String... examples) {
+        return parsed(text -> text, examples);
+    }
+
     private static String parseNonBlank(YamlNode value) {
         String text = value.text();
         if (text.isBlank()) {
@@ -80,9 +84,8 @@ public final class NodeParsers {
 
     private static long parseLong(YamlNode value, long min, long max) {
         String text = value.text();
-        boolean isNumber = INTEGER.matcher(text).matches();
-        long n = isNumber ? Long.parseLong(text) : 0;
-        if (!isNumber || n < min || n > max) {
+        Long n = Longs.tryParse(text.startsWith("+") ? text.substring(1) : text);
+        if (n == null || n < min || n > max) {
             String bounds = max >= Integer.MAX_VALUE ? "of at least " + min : "from " + min + " to " + max;
             throw value.error("invalid number '" + text + "': expected an integer " + bounds);
         }
@@ -96,7 +99,7 @@ public final class NodeParsers {
 
     private static double parseDouble(YamlNode value, double min, double max) {
         String text = value.text();
-        boolean isNumber = text.matches("[-+]?(\\d{1,15}(\\.\\d{0,15})?|\\.\\d{1,15})");
+        boolean isNumber = text.matches("[-+]?(\\d{1,15}(\\.\\d*)?|\\.\\d+)");
         double d = isNumber ? Double.parseDouble(text) : 0;
         if (!isNumber || d < min || d > max) {
             throw value.error("invalid number '" + text + "': expected a number from " + formatBound(min) + " to "

@@ -37,6 +37,8 @@ public final class ParseContext {
     private final Map<NameKind, Map<String, SourceLocation>> names = new EnumMap<>(NameKind.class);
     private final Set<String> labels = new LinkedHashSet<>();
     private final List<Span> entrySpans = new ArrayList<>();
+    private final Map<NameKind, Set<String>> createdNames = new EnumMap<>(NameKind.class);
+    private boolean isInRequest;
     private String defaultAccount = "";
     private Optional<ClusterDefinition> clusterDefinition = Optional.empty();
     private final List<PendingCheck> pendingChecks = new ArrayList<>();
@@ -115,12 +117,41 @@ public final class ParseContext {
         }
     }
 
+    /** Declares a name that a timeline entry creates. Several entries may create the same name. */
+    public void declareCreated(NameKind kind, String name) {
+        createdNamesOf(kind).add(name);
+    }
+
+    /** Parses the contents of a request that a timeline entry sends; see {@link #isInRequest}. */
+    public <T> T parseRequest(NodeParser<T> parser, YamlNode value) {
+        isInRequest = true;
+        try {
+            return parser.parse(value);
+        } finally {
+            isInRequest = false;
+        }
+    }
+
+    /**
+     * Returns whether the current node is part of a request. Its values are not validated, because a scenario may send an
+     * invalid request to check the server's response.
+     */
+    public boolean isInRequest() {
+        return isInRequest;
+    }
+
     public boolean isDeclared(NameKind kind, String name) {
-        return namesOf(kind).containsKey(name);
+        return namesOf(kind).containsKey(name) || createdNamesOf(kind).contains(name);
     }
 
     public Collection<String> declared(NameKind kind) {
-        return namesOf(kind).keySet();
+        Set<String> all = new LinkedHashSet<>(namesOf(kind).keySet());
+        all.addAll(createdNamesOf(kind));
+        return all;
+    }
+
+    private Set<String> createdNamesOf(NameKind kind) {
+        return createdNames.computeIfAbsent(kind, k -> new LinkedHashSet<>());
     }
 
     private Map<String, SourceLocation> namesOf(NameKind kind) {

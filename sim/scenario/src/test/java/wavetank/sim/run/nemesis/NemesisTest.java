@@ -14,12 +14,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import wavetank.sim.model.NemesisSpec;
 import wavetank.sim.model.Scenario;
+import wavetank.sim.model.writer.ScenarioWriter;
 import wavetank.sim.natscli.format.CliStyle;
 import wavetank.sim.run.RecordingOutput;
 import wavetank.sim.run.ScenarioRun;
 import wavetank.sim.run.output.NoOpOutput;
 import wavetank.sim.run.output.RunResult;
-import wavetank.sim.scenario.file.FaultWriter;
 import wavetank.sim.scenario.file.ScenarioReader;
 import wavetank.sim.scenario.yaml.YamlNode;
 import wavetank.sim.scenario.yaml.YamlReader;
@@ -103,7 +103,11 @@ final class NemesisTest {
 
         YamlNode root = YamlReader.read("nemesis.yaml", text).orElseThrow();
         YamlNode faults = YamlWriter.blockList(
-                randomRun.injectedFaults().stream().map(FaultWriter::toNode).toList(), root.context());
+                randomRun.injectedFaults().stream()
+                        .map(ScenarioWriter::formatFault)
+                        .map(YamlWriter::parse)
+                        .toList(),
+                root.context());
         String writtenYaml = YamlWriter.write(root, List.of("nemesis"), Map.of("faults", faults));
         RunResult replayed = new ScenarioRun(
                         ScenarioReader.read("written.yaml", writtenYaml), seed, CliStyle.MODERN, new NoOpOutput())

@@ -6,6 +6,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import wavetank.sim.model.Scenario;
+import wavetank.sim.model.writer.ScenarioWriter;
 import wavetank.sim.scenario.phrase.TopologySpecParser;
 
 /** Checks that written topologies parse back unchanged. */
@@ -25,7 +26,7 @@ final class TopologyWriterTest {
             })
     void roundTrips(String keys) {
         Scenario before = ScenarioReader.read("a.yaml", "scenario: 'It: #1'\n" + keys + "\n");
-        Scenario after = ScenarioReader.read("a.yaml", TopologyWriter.format(before));
+        Scenario after = ScenarioReader.read("a.yaml", ScenarioWriter.format(before));
         assertThat(after).isEqualTo(before);
     }
 
@@ -33,7 +34,7 @@ final class TopologyWriterTest {
     void writesDefaultServersAsACount() {
         Scenario scenario = Scenario.builder("c1:2,c2:3", TopologySpecParser.parse("c1:2,c2:3"))
                 .build();
-        String text = TopologyWriter.format(scenario);
+        String text = ScenarioWriter.format(scenario);
         assertThat(text)
                 .isEqualTo(
                         "scenario: \"c1:2,c2:3\"\nclusters:\n  - name: c1\n    servers: 2\n  - name: c2\n    servers: 3\n");
@@ -44,18 +45,13 @@ final class TopologyWriterTest {
     void inlinesTopologyOnlyIfOverridden() {
         String original = "scenario: A\nservers: 3 # a comment\nstreams: [{name: S}]\n";
         Scenario scenario = ScenarioReader.read("a.yaml", original);
-        assertThat(TopologyWriter.inlineTopology(original, scenario, false)).isEqualTo(original);
-        assertThat(TopologyWriter.inlineTopology(original, scenario, true))
+        assertThat(TopologyInliner.inline(original, scenario, false)).isEqualTo(original);
+        assertThat(TopologyInliner.inline(original, scenario, true))
                 .isEqualTo(
                         """
                         scenario: A
                         streams: [{name: S}]
-                        clusters:
-                          - name: C1
-                            servers:
-                              - {name: n1, max_memory: 1GiB, max_file: 10GiB}
-                              - {name: n2, max_memory: 1GiB, max_file: 10GiB}
-                              - {name: n3, max_memory: 1GiB, max_file: 10GiB}
+                        servers: 3
                         """);
     }
 }
