@@ -131,6 +131,25 @@ timeline:
   - {when: ORDERS has a leader and ORDERS > WORK is current, within: 2m}
   - {every: 30s, show: nats server report jetstream}
   - {after: 5s}
+  - add stream: {name: NEW, subjects: ['a b', ''], replicas: 0, max_bytes: -7, max_age: -1ns, placement: {cluster: '?'}, account: APP}
+  - update stream: {name: NEW, mirror: NONE, compression: zip}
+  - purge: {stream: APP/NEW, filter: a.*, keep: 1}
+  - delete message: {stream: NEW, sequence: 2}
+  - scale: {stream: NEW, replicas: 3}
+  - move: {stream: NEW, from: w1, cluster: west, tags: [a]}
+  - remove peer: {stream: NEW, server: leader of NEW}
+  - remove server: w1
+  - add consumer: {stream: NEW, durable: C, ack: none, max deliver: -2}
+  - update consumer: {stream: NEW, name: C, ephemeral: yes, push: yes}
+  - transfer leadership: {group: APP/NEW > C, to: w1}
+  - publish: {to: a, base64: AP8=, size: 1KiB, headers: [{A: '1'}, {A: ''}], connect to: w1, timeout: 1us}
+  - request: {to: $SYS.REQ.SERVER.PING, payload: "é", headers: {A: b}, account: $SYS}
+  - fetch: {consumer: NEW > C, batch: 2, wait: 1s}
+  - ack: {consumer: NEW > C, sequence: 1, delivery: 2, type: nak, delay: 1s}
+  - delete consumer: NEW > C
+  - delete stream: NEW
+  - add workload: {name: later, publish: {to: nowhere}}
+  - settle: yes
 faults:
   - {at: 12s, partition: n1-east, for: 5s}
   - {at: 12s, kill: w1}

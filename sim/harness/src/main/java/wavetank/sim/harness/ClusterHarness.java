@@ -65,7 +65,8 @@ public final class ClusterHarness {
         this.selectors = new SelectorResolver(context);
         this.conditions = new ConditionEvaluator(context, selectors, workloads);
         this.faults = new FaultInjector(context, selectors, listeners);
-        this.violationPolicy = new ViolationPolicy(context, faults, checksEnabled);
+        this.violationPolicy = new ViolationPolicy(
+                context, faults, checksEnabled && !scenario.checks().skipsAll());
         this.convergenceCheck = new ConvergenceCheck(context, selectors, faults, violationPolicy);
         this.clientActions = new ClientActionExecutor(context, selectors);
         this.messageLedger = new MessageLedger(context);

@@ -18,4 +18,9 @@ public record CheckSettings(List<Invariant> skip, int every, OptionalLong minAck
     public CheckSettings {
         skip = List.copyOf(skip);
     }
+
+    /** Returns whether every invariant is skipped, which is the same as running without checks. */
+    public boolean skipsAll() {
+        return !skip.isEmpty() && skip.containsAll(List.of(Invariant.values()));
+    }
 }

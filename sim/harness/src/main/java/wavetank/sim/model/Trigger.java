@@ -1,5 +1,7 @@
 package wavetank.sim.model;
 
+import wavetank.core.kernel.Micros;
+
 /** The event that makes a timeline entry run. */
 public sealed interface Trigger {
     /** Immediately after the previous entry. */
@@ -17,6 +19,10 @@ public sealed interface Trigger {
      */
     record OnCondition(Condition condition, String text, long withinMicros) implements Trigger {}
 
-    /** Periodically until the end of {@code run for}. Later entries do not wait for it. */
-    record Every(long micros) implements Trigger {}
+    /**
+     * Periodically until the end of {@code run for}. Later entries do not wait for it.
+     *
+     * @param untilMicros time of the last possible repetition in µs after time zero, or {@link Micros#NEVER}
+     */
+    record Every(long micros, long untilMicros) implements Trigger {}
 }

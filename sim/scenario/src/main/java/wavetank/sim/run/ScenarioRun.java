@@ -31,10 +31,8 @@ import wavetank.sim.model.GroupRef;
 import wavetank.sim.model.NatsCommandLine;
 import wavetank.sim.model.Scenario;
 import wavetank.sim.model.ScenarioException;
-import wavetank.sim.model.SourceLocation;
 import wavetank.sim.model.TextTemplate;
 import wavetank.sim.model.TimelineEntry;
-import wavetank.sim.model.Trigger;
 import wavetank.sim.model.text.DurationFormat;
 import wavetank.sim.model.text.ShellWords;
 import wavetank.sim.natscli.client.ProgramRunner;
@@ -395,7 +393,7 @@ public final class ScenarioRun {
     }
 
     private static TimelineEntry waitEntry(long micros) {
-        return entry(new Action.Wait(micros));
+        return TimelineEntry.of(new Action.Wait(micros));
     }
 
     /**
@@ -489,12 +487,15 @@ public final class ScenarioRun {
      * replayed.
      */
     private ScenarioRun copy() {
-        ScenarioRun copy = new ScenarioRun(scenario, seed, style, new NoOpOutput(), false);
+        List<TimelineEntry> entries = scenarioWithInteractiveEntries().timeline();
+        // The checkers decide how long a 'settle' action takes; nothing else depends on them.
+        boolean settles = entries.stream().anyMatch(entry -> entry.action().orElse(null) instanceof Action.Settle);
+        ScenarioRun copy = new ScenarioRun(scenario, seed, style, new NoOpOutput(), checksEnabled && settles);
         copy.isCopy = true;
         copy.setUp();
         copy.startWorkloadsAndFaults();
-        copy.timeline.replayUpTo(
-                scenarioWithInteractiveEntries().timeline(), timeline.completedActionCount(), context.time());
+        long actionCount = settles && violationReport.isPresent() ? Micros.NEVER - 1 : timeline.completedActionCount();
+        copy.runCatchingViolation(() -> copy.timeline.replayUpTo(entries, actionCount, context.time()));
         if (copy.cluster().digest() != cluster().digest()) {
             throw new AssertionError("the replay diverged from the original run before " + context.formatTime());
         }
@@ -565,7 +566,7 @@ public final class ScenarioRun {
             commandLines.add(command("stream", "report"));
         }
         for (NatsCommandLine line : commandLines) {
-            timeline.execute(List.of(entry(new Action.Show(line))), Micros.NEVER);
+            timeline.execute(List.of(TimelineEntry.of(new Action.Show(line))), Micros.NEVER);
         }
     }
 
@@ -575,19 +576,6 @@ public final class ScenarioRun {
             arguments.add(TextTemplate.literal(word));
         }
         return new NatsCommandLine(TextTemplate.literal("nats " + String.join(" ", words)), arguments);
-    }
-
-    private static TimelineEntry entry(Action action) {
-        return new TimelineEntry(
-                SourceLocation.UNKNOWN,
-                new Trigger.Next(),
-                Optional.of(action),
-                OptionalLong.empty(),
-                Optional.empty(),
-                List.of(),
-                List.of(),
-                Optional.empty(),
-                Optional.empty());
     }
 
     /** Returns the result that the run would have if it ended now. */

@@ -43,12 +43,14 @@ final class TimelineExecutor {
     private static final class RepeatingEntry {
         final TimelineEntry entry;
         final long period;
+        final long until;
         long dueAt;
 
-        RepeatingEntry(TimelineEntry entry, long period, long dueAt) {
+        RepeatingEntry(TimelineEntry entry, Trigger.Every every, long now) {
             this.entry = entry;
-            this.period = period;
-            this.dueAt = dueAt;
+            this.period = every.micros();
+            this.until = every.untilMicros();
+            this.dueAt = now + period;
         }
     }
 
@@ -120,7 +122,7 @@ final class TimelineExecutor {
             }
             long startedAt = context.time();
             if (entry.trigger() instanceof Trigger.Every every) {
-                repeatingEntries.add(new RepeatingEntry(entry, every.micros(), context.time() + every.micros()));
+                repeatingEntries.add(new RepeatingEntry(entry, every, context.time()));
             } else if (await(entry)) {
                 perform(entry);
             } else if (hasReachedEnd()) {
@@ -183,7 +185,8 @@ final class TimelineExecutor {
     private @Nullable RepeatingEntry nextDue(long until) {
         RepeatingEntry first = null;
         for (RepeatingEntry candidate : repeatingEntries) {
-            if (candidate.dueAt <= until && (first == null || candidate.dueAt < first.dueAt)) {
+            if (candidate.dueAt <= Math.min(until, candidate.until)
+                    && (first == null || candidate.dueAt < first.dueAt)) {
                 first = candidate;
             }
         }

@@ -3,6 +3,7 @@ package wavetank.sim.model.writer;
 import java.util.List;
 import wavetank.core.kernel.Micros;
 import wavetank.sim.model.Action;
+import wavetank.sim.model.ClientAction;
 import wavetank.sim.model.FaultOptions.Direction;
 import wavetank.sim.model.FaultOptions.FileRegion;
 import wavetank.sim.model.FaultOptions.PartitionMode;
@@ -22,9 +23,15 @@ final class ActionWriter {
     private ActionWriter() {}
 
     /** Returns a map whose only key is the action's kind, such as <code>{kill: n1}</code>. */
-    static YamlMap toMap(Action action) {
+    static YamlMap toMap(Action action, String defaultAccount) {
         YamlMap entry = new YamlMap();
-        if (action instanceof Action.DiskFault
+        if (action instanceof ClientAction clientAction) {
+            return ClientActionWriter.toMap(clientAction, defaultAccount);
+        } else if (action instanceof Action.AddWorkload add) {
+            return entry.map(action.kind(), WorkloadWriter.named(add.workload(), defaultAccount));
+        } else if (action instanceof Action.Settle) {
+            return entry.flag(action.kind(), true);
+        } else if (action instanceof Action.DiskFault
                 || action instanceof Action.FillDisk
                 || action instanceof Action.SlowDisk) {
             YamlMap map = new YamlMap().selector(SERVERS, ((Action.ServerAction) action).target());

@@ -16,6 +16,7 @@ import wavetank.sim.model.TimelineEntry;
 import wavetank.sim.model.Trigger;
 import wavetank.sim.model.text.DurationFormat;
 import wavetank.sim.model.text.Keyword;
+import wavetank.sim.model.topology.AccountSpec;
 import wavetank.sim.model.topology.ServerProfile;
 import wavetank.sim.model.topology.TimingProfile;
 
@@ -58,7 +59,7 @@ public final class ScenarioWriter {
 
     /** Formats an entry of the {@code faults} list on one line, such as <code>{at: 10s, kill: n1, for: 5s}</code>. */
     public static String formatFault(TimelineEntry fault) {
-        return entry(fault).flow();
+        return entry(fault, AccountSpec.APP).flow();
     }
 
     /** Formats text as a word-wrapped YAML comment that ends in a line feed. */
@@ -106,18 +107,19 @@ public final class ScenarioWriter {
         for (int i = 0; i <= timeline.size(); i++) {
             comments.commentsAboveEntry(i).forEach(comment -> text.append(YamlText.comment("  ", comment)));
             if (i < timeline.size()) {
-                text.append(entry(timeline.get(i)).listItem());
+                text.append(entry(timeline.get(i), defaultAccount).listItem());
             }
         }
         section("faults", scenario.faults().isEmpty() ? "" : "faults:\n");
-        scenario.faults().forEach(fault -> text.append(entry(fault).listItem()));
+        scenario.faults()
+                .forEach(fault -> text.append(entry(fault, defaultAccount).listItem()));
         section("nemesis", new YamlMap().map("nemesis", scenario.nemesis().orElse(null), ScenarioWriter::nemesis));
         section("run for", new YamlMap().duration("run for", scenario.runForMicros()));
     }
 
-    private static YamlMap entry(TimelineEntry entry) {
+    private static YamlMap entry(TimelineEntry entry, String defaultAccount) {
         YamlMap map = trigger(entry.trigger());
-        entry.action().ifPresent(action -> map.putAll(ActionWriter.toMap(action)));
+        entry.action().ifPresent(action -> map.putAll(ActionWriter.toMap(action, defaultAccount)));
         map.duration("for", entry.faultDurationMicros())
                 .optional("via", entry.via(), YamlText::selector)
                 .list("answers", entry.promptReplies(), reply -> YamlText.string(reply.text()))
@@ -135,7 +137,7 @@ public final class ScenarioWriter {
         } else if (trigger instanceof Trigger.After after) {
             map.duration("after", after.micros());
         } else if (trigger instanceof Trigger.Every every) {
-            map.duration("every", every.micros());
+            map.duration("every", every.micros()).duration("until", every.untilMicros(), Micros.NEVER);
         } else if (trigger instanceof Trigger.OnCondition when) {
             map.string("when", when.text()).duration("within", when.withinMicros(), Micros.MINUTE);
         }
@@ -178,9 +180,10 @@ public final class ScenarioWriter {
 
     private void writeVerification() {
         section("settle", settle(scenario.settle()));
-        YamlMap checks = new YamlMap()
-                .list("skip", scenario.checks().skip(), Invariant::name)
-                .integer("every", scenario.checks().every(), 1)
+        YamlMap checks = scenario.checks().skipsAll()
+                ? new YamlMap().yaml("skip", "all")
+                : new YamlMap().list("skip", scenario.checks().skip(), Invariant::name);
+        checks.integer("every", scenario.checks().every(), 1)
                 .integer("minimum", scenario.checks().minAcked());
         section("checks", checks.isEmpty() ? checks : new YamlMap().map("checks", checks));
         section("allow", allow(scenario.allow()));

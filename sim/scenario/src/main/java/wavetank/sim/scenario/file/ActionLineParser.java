@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import wavetank.sim.model.Action;
+import wavetank.sim.model.GroupRef;
 import wavetank.sim.model.Scenario;
 import wavetank.sim.model.ScenarioException;
 import wavetank.sim.model.SourceLocation;
@@ -110,18 +111,23 @@ public final class ActionLineParser {
     }
 
     private static void declareNames(InputLine line, Scenario scenario, KnownAssets knownAssets) {
+        line.context().setDefaultAccount(scenario.accounts().get(0).name());
         for (Topology.Cluster cluster : scenario.topology().clusters()) {
             declareIfAbsent(line, NameKind.CLUSTER, cluster.name());
         }
         scenario.topology().servers().forEach(server -> declareIfAbsent(line, NameKind.SERVER, server.name()));
         scenario.accounts().forEach(account -> declareIfAbsent(line, NameKind.ACCOUNT, account.name()));
         scenario.workloads().forEach(workload -> declareIfAbsent(line, NameKind.WORKLOAD, workload.name()));
-        knownAssets.streams().forEach(stream -> declareIfAbsent(line, NameKind.STREAM, stream));
-        knownAssets.consumers().forEach(consumer -> declareIfAbsent(line, NameKind.CONSUMER, consumer));
+        knownAssets.streams().forEach(stream -> declareIfAbsent(line, NameKind.STREAM, GroupRef.streamName(stream)));
+        knownAssets
+                .consumers()
+                .forEach(consumer -> declareIfAbsent(line, NameKind.CONSUMER, GroupRef.streamName(consumer)));
         for (TimelineEntry entry : scenario.timeline()) {
             entry.label().ifPresent(line.context().labels()::add);
             if (entry.action().orElse(null) instanceof Action.AddServer added) {
                 declareIfAbsent(line, NameKind.SERVER, added.name());
+            } else if (entry.action().orElse(null) instanceof Action.AddWorkload added) {
+                declareIfAbsent(line, NameKind.WORKLOAD, added.workload().name());
             }
         }
     }
@@ -270,8 +276,11 @@ public final class ActionLineParser {
 
     private YamlNode parseAction(String verb, int from, int to, Map<String, YamlNode> actionKeys) {
         boolean blank = text.substring(from, to).isBlank();
-        if (blank && (verb.equals("heal") || verb.endsWith(" workload"))) {
+        if (blank && List.of("heal", "start workload", "stop workload").contains(verb)) {
             return line.text("all", from, to);
+        }
+        if (blank && verb.equals("settle")) {
+            return line.text("yes", from, to);
         }
         if (blank && actionKeys.isEmpty()) {
             throw line.error(from, "'" + verb + "' requires " + describeMissingArgument(verb));
@@ -299,7 +308,8 @@ public final class ActionLineParser {
     private static String positionalKey(String verb) {
         boolean isDiskFault =
                 DiskActionParser.ALL.stream().anyMatch(key -> key.name().equals(verb));
-        return POSITIONAL_KEYS.getOrDefault(verb, isDiskFault ? "servers" : "target");
+        return ClientActionParser.mainKey(verb)
+                .orElse(POSITIONAL_KEYS.getOrDefault(verb, isDiskFault ? "servers" : "target"));
     }
 
     private static String describeMissingArgument(String verb) {
@@ -310,6 +320,20 @@ public final class ActionLineParser {
             case "partition" -> "groups or a layout, as in 'partition n1 n2 --from n3' or 'partition halves'";
             case "drop" -> "a message type, as in 'drop heartbeat --from n1'";
             case "slow" -> "a link or server, as in 'slow n1 -> n3 --latency 200ms'";
+            case "add workload" -> "a workload, as in 'add workload {publish: {to: orders.new}}'";
+            case "add stream",
+                    "update stream",
+                    "delete stream",
+                    "purge",
+                    "delete message",
+                    "scale",
+                    "move",
+                    "remove peer",
+                    "transfer leadership",
+                    "add consumer",
+                    "update consumer" -> "a stream, as in '" + verb + " ORDERS'";
+            case "delete consumer", "fetch", "ack" -> "a consumer, as in '" + verb + " ORDERS > WORK'";
+            case "publish", "request" -> "a subject, as in '" + verb + " orders.new --payload hello'";
             default -> "a target, as in '" + verb + " n1'";
         };
     }

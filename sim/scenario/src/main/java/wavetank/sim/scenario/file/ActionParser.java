@@ -22,7 +22,7 @@ import wavetank.sim.scenario.yaml.ParsedFields;
 
 /**
  * Defines the YAML keys of all timeline actions, with their parsers. Process and clock actions are defined here;
- * network, disk and operator actions are collected from their own classes.
+ * network, disk, client and operator actions are collected from their own classes.
  */
 final class ActionParser {
     private static final Key<CrashPoint> DURING = Key.optional(
@@ -95,6 +95,7 @@ final class ActionParser {
         List<Key<? extends Action>> all = new ArrayList<>(NetworkActionParser.ALL);
         all.addAll(PROCESS_ACTIONS);
         all.addAll(DiskActionParser.ALL);
+        all.addAll(ClientActionParser.ALL);
         all.addAll(OperatorActionParser.ALL);
         return List.copyOf(all);
     }

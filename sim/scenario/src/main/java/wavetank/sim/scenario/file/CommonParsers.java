@@ -298,6 +298,20 @@ final class CommonParsers {
             },
             new NodeSchema.Text(List.of(), List.of()));
 
+    /** Like {@link #STREAM}, but also accepts the form {@code ACCOUNT/STREAM}. */
+    static final NodeParser<String> STREAM_REFERENCE = NodeParsers.of(
+            value -> {
+                String reference = value.parse(NameParser::validateStreamReference);
+                ReferenceChecker.forNode(value).checkStream(reference);
+                return reference;
+            },
+            STREAM.schema());
+
+    /** Returns a parser for the contents of a request (see {@link ParseContext#isInRequest}). */
+    static <T> NodeParser<T> request(NodeParser<T> parser) {
+        return NodeParsers.of(value -> value.context().parseRequest(parser, value), parser.schema());
+    }
+
     /** Returns a parser that validates a name and declares it. */
     static NodeParser<String> nameDeclaration(NameKind kind, Function<String, String> validator) {
         return NodeParsers.of(

@@ -16,7 +16,7 @@ import wavetank.sim.scenario.yaml.NodeSchema;
 import wavetank.sim.scenario.yaml.ParsedFields;
 import wavetank.sim.scenario.yaml.YamlNode;
 
-/** Parser for operator and client actions. */
+/** Parser for commands, workload control and the other operator actions. */
 final class OperatorActionParser {
     /** The topics that {@code explain} supports. */
     private static final List<String> EXPLAIN_TOPICS =
@@ -62,6 +62,12 @@ final class OperatorActionParser {
                             new NodeSchema.Text(List.of(), List.of("placement X", "leader X"))),
                     "Explains a placement, election, lag or quorum."),
             Key.optional(
+                    "add workload",
+                    NodeParsers.map(
+                            CommonParsers.request(NodeParsers.lazy(() -> WorkloadParser.SINGLE)),
+                            Action.AddWorkload::new),
+                    "Starts a new workload. Takes the keys of a workload; its times count from this entry."),
+            Key.optional(
                     "start workload",
                     NodeParsers.map(WORKLOAD, Action.StartWorkload::new),
                     "Starts the named workload, or all."),
@@ -69,6 +75,10 @@ final class OperatorActionParser {
                     "stop workload",
                     NodeParsers.map(WORKLOAD, Action.StopWorkload::new),
                     "Stops the named workload, or all."),
+            Key.optional(
+                    "settle",
+                    NodeParsers.of(OperatorActionParser::settle, new NodeSchema.YesNo()),
+                    "With yes, stops the workloads, reverts all faults and waits until the cluster has converged."),
             Key.optional("mark", NodeParsers.map(NodeParsers.text(), Action.Mark::new), "Prints a line in the output."),
             Key.optional("wait", NodeParsers.map(CommonParsers.DURATION, Action.Wait::new), "Advances virtual time."));
 
@@ -116,5 +126,12 @@ final class OperatorActionParser {
         }
         value.context().requireDeclared(NameKind.WORKLOAD, name, value.location());
         return Optional.of(name);
+    }
+
+    private static Action settle(YamlNode value) {
+        if (!NodeParsers.yesNo().parse(value)) {
+            throw value.error("expected 'settle: yes' ('settle: no' is a top-level key)");
+        }
+        return new Action.Settle();
     }
 }

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import wavetank.sim.model.Action;
+import wavetank.sim.model.ClientAction;
 import wavetank.sim.model.Condition;
 import wavetank.sim.model.Expectation;
 import wavetank.sim.model.GroupRef;
@@ -76,14 +77,18 @@ final class ReferenceChecker {
 
     void checkGroup(GroupRef group) {
         if (group instanceof GroupRef.Stream stream) {
-            checkAsset(NameKind.STREAM, stream.name(), stream.name());
+            checkStream(stream.name());
         } else if (group instanceof GroupRef.Consumer consumer) {
-            checkAsset(NameKind.STREAM, consumer.stream(), consumer.stream());
-            checkAsset(NameKind.CONSUMER, consumer.text(), consumer.name());
+            checkStream(consumer.stream());
+            checkAsset(NameKind.CONSUMER, GroupRef.streamName(consumer.text()), consumer.name());
         }
     }
 
-    void checkStream(String name) {
+    void checkStream(String reference) {
+        String name = GroupRef.streamName(reference);
+        if (!name.equals(reference)) {
+            checkReference(NameKind.ACCOUNT, reference.substring(0, reference.indexOf('/')));
+        }
         checkAsset(NameKind.STREAM, name, name);
     }
 
@@ -182,9 +187,9 @@ final class ReferenceChecker {
     private void checkAsset(NameKind kind, String name, String displayName) {
         context.defer(
                 locator.apply(displayName),
-                s -> problemIf(
-                        !context.isDeclared(kind, name) && !mayBeCreatedByCommand(s, displayName),
-                        context.unknownNameMessage(kind, name)));
+                s -> context.isDeclared(kind, name) || mayBeCreatedByCommand(s, displayName)
+                        ? Optional.empty()
+                        : Optional.of(context.unknownNameMessage(kind, name)));
     }
 
     private static boolean mayBeCreatedByCommand(Scenario scenario, String name) {
@@ -204,6 +209,8 @@ final class ReferenceChecker {
     private static String commandText(Action action) {
         if (action instanceof Action.Run run) {
             return run.command().text();
+        } else if (action instanceof ClientAction.Request request) {
+            return request.subject() + " " + request.payload().text();
         }
         return action instanceof Action.Api api
                 ? api.requestSubject().text() + " " + api.body().text()

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import wavetank.core.kernel.Micros;
 import wavetank.sim.model.Action;
+import wavetank.sim.model.ClientAction;
 import wavetank.sim.model.Condition;
 import wavetank.sim.model.DeclaredExpectation;
 import wavetank.sim.model.Expectation;
@@ -40,6 +41,8 @@ final class TimelineParser {
             Key.optional("within", CommonParsers.POSITIVE_DURATION, "Timeout for 'when'. Default: 60s.");
     private static final Key<Long> EVERY = Key.optional(
             "every", CommonParsers.POSITIVE_DURATION, "Repeats the entry at this interval until the end of the run.");
+    private static final Key<Long> UNTIL =
+            Key.optional("until", CommonParsers.DURATION, "Time after time zero at which 'every' stops repeating.");
     private static final Key<Long> FOR =
             Key.optional("for", CommonParsers.POSITIVE_DURATION, "Reverts the fault after this time.");
     private static final Key<ServerSelector> VIA = Key.optional(
@@ -61,7 +64,7 @@ final class TimelineParser {
 
     /** The entry-level keys other than the action. */
     static final List<Key<?>> ENTRY_OPTIONS =
-            List.of(AT, AFTER, WHEN, WITHIN, EVERY, FOR, VIA, ANSWERS, EXPECT, AS, NOTE);
+            List.of(AT, AFTER, WHEN, WITHIN, EVERY, UNTIL, FOR, VIA, ANSWERS, EXPECT, AS, NOTE);
 
     private static final List<Key<?>> TRIGGER_KEYS = List.of(AT, AFTER, WHEN, EVERY);
     static final MapParser<TimelineEntry> ENTRY = MapParser.of(TimelineParser::entry, entryKeys());
@@ -77,7 +80,7 @@ final class TimelineParser {
 
     private static List<Key<?>> entryKeys() {
         List<Key<?>> keys = new ArrayList<>(TRIGGER_KEYS);
-        keys.add(WITHIN);
+        keys.addAll(List.of(WITHIN, UNTIL));
         keys.addAll(ActionParser.ALL);
         keys.addAll(List.of(FOR, VIA, ANSWERS, EXPECT, AS, NOTE));
         return keys;
@@ -197,6 +200,9 @@ final class TimelineParser {
         if (fields.has(WITHIN) && !fields.has(WHEN)) {
             throw fields.error(WITHIN, "'within' requires 'when'");
         }
+        if (fields.has(UNTIL) && !fields.has(EVERY)) {
+            throw fields.error(UNTIL, "'until' requires 'every' (to wait for a condition, use 'when')");
+        }
         if (fields.has(AT)) {
             return new Trigger.At(fields.get(AT));
         }
@@ -204,7 +210,7 @@ final class TimelineParser {
             return new Trigger.After(fields.get(AFTER));
         }
         if (fields.has(EVERY)) {
-            return new Trigger.Every(fields.get(EVERY));
+            return new Trigger.Every(fields.get(EVERY), fields.get(UNTIL, Micros.NEVER));
         }
         return fields.has(WHEN)
                 ? new Trigger.OnCondition(
@@ -244,8 +250,11 @@ final class TimelineParser {
         rejectUnlessAllowed(fields, ANSWERS, isCommand, "is valid only with run or show");
         rejectUnlessAllowed(fields, AS, selectsServers(action), "is valid only with an action that selects servers");
         for (DeclaredExpectation expected : fields.get(EXPECT, List.of())) {
-            if (expected.expectation() instanceof Expectation.CommandFails && !isCommand) {
-                throw fields.context().error(expected.location(), "'command fails' is valid only with run or show");
+            if (expected.expectation() instanceof Expectation.CommandFails
+                    && !isCommand
+                    && !(action.orElse(null) instanceof ClientAction)) {
+                throw fields.context()
+                        .error(expected.location(), "'command fails' is valid only with run, show or a client action");
             }
         }
     }
@@ -261,6 +270,8 @@ final class TimelineParser {
         return action.isPresent()
                 && (action.get() instanceof Action.ServerAction
                         || action.get() instanceof Action.Partition
-                        || action.get() instanceof Action.SlowLinks);
+                        || action.get() instanceof Action.SlowLinks
+                        || action.get() instanceof ClientAction.RemovePeer
+                        || action.get() instanceof ClientAction.RemoveServer);
     }
 }

@@ -95,8 +95,16 @@ final class VerificationParser {
 
     static final NodeParser<Invariant> INVARIANT =
             NodeParsers.of(VerificationParser::parseInvariant, invariantSchema());
-    private static final Key<List<Invariant>> SKIP =
-            Key.optional("skip", NodeParsers.oneOrMore(INVARIANT), "Invariants that are not checked.");
+    private static final Key<List<Invariant>> SKIP = Key.optional(
+            "skip",
+            NodeParsers.of(
+                    value -> value.isScalar() && value.text().equals("all")
+                            ? List.of(Invariant.values())
+                            : NodeParsers.oneOrMore(INVARIANT).parse(value),
+                    new NodeSchema.AnyOf(List.of(
+                            new NodeSchema.Text(List.of("all"), List.of()),
+                            NodeParsers.oneOrMore(INVARIANT).schema()))),
+            "Invariants that are not checked.");
     private static final Key<Integer> CHECK_EVERY = Key.optional(
             "every",
             NodeParsers.intRange(1, Integer.MAX_VALUE),

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import wavetank.core.kernel.Micros;
+import wavetank.sim.model.ClientAction;
 import wavetank.sim.model.GroupRef;
 import wavetank.sim.model.Rate;
 import wavetank.sim.model.Scenario;
@@ -67,7 +68,7 @@ final class WorkloadParser {
     private static final Key<Integer> RETRY =
             Key.optional("retry", NodeParsers.intRange(0, 1_000), "Maximum number of retries per message. Default: 3.");
 
-    private static final Key<String> STREAM = Key.required("stream", CommonParsers.STREAM, "Stream name.");
+    private static final Key<String> STREAM = Key.required("stream", CommonParsers.STREAM_REFERENCE, "Stream name.");
     private static final Key<String> CONSUMER = Key.required(
             "consumer",
             NodeParsers.parsed(text -> NameParser.validateAssetName("consumer", text)),
@@ -118,6 +119,10 @@ final class WorkloadParser {
     static final NodeParser<List<WorkloadSpec>> WORKLOADS =
             NodeParsers.of(WorkloadParser::workloads, new NodeSchema.ListOf(WORKLOAD.schema()));
 
+    /** One workload, as the value of {@code add workload}. */
+    static final NodeParser<WorkloadSpec> SINGLE =
+            NodeParsers.of(value -> named(WORKLOAD.parse(value), value), WORKLOAD.schema());
+
     private WorkloadParser() {}
 
     private static List<Key<?>> allKeys() {
@@ -137,9 +142,13 @@ final class WorkloadParser {
         List<UnnamedWorkload> items = NodeParsers.list(WORKLOAD).parse(value);
         List<WorkloadSpec> workloads = new ArrayList<>();
         for (UnnamedWorkload unnamed : items) {
-            workloads.add(unnamed.factory().apply(unnamed.name().orElseGet(() -> generateName(unnamed, value))));
+            workloads.add(named(unnamed, value));
         }
         return workloads;
+    }
+
+    private static WorkloadSpec named(UnnamedWorkload unnamed, YamlNode value) {
+        return unnamed.factory().apply(unnamed.name().orElseGet(() -> generateName(unnamed, value)));
     }
 
     /** Generates a unique name: {@code publish}, {@code publish 2} and so on. */
@@ -187,11 +196,12 @@ final class WorkloadParser {
 
     private static Function<WorkloadSpec.Common, WorkloadSpec> publish(ParsedFields f) {
         String to = f.get(TO);
+        boolean isAddedLater = f.context().isInRequest();
         f.context()
                 .defer(
                         f.nodeOf(TO).location(),
                         s -> ReferenceChecker.problemIf(
-                                !isCapturedByStream(s, to) && !mayCreateStreams(s),
+                                !isAddedLater && !isCapturedByStream(s, to) && !mayCreateStreams(s),
                                 "no stream captures '" + to + "'" + describeSubjects(s)));
         return common -> new WorkloadSpec.Publish(
                 common,
@@ -225,9 +235,14 @@ final class WorkloadParser {
 
     /** Returns whether a timeline command might create or update a stream. */
     private static boolean mayCreateStreams(Scenario scenario) {
-        return ReferenceChecker.commandTexts(scenario).stream()
-                .anyMatch(text -> text.matches(
-                        "(?s).*(\\b(add|create|new|copy|cp|edit|update|restore|import)\\b|CREATE|UPDATE|RESTORE).*"));
+        return scenario.timeline().stream()
+                        .flatMap(entry -> entry.action().stream())
+                        .anyMatch(action ->
+                                action instanceof ClientAction.AddStream || action instanceof ClientAction.UpdateStream)
+                || ReferenceChecker.commandTexts(scenario).stream()
+                        .anyMatch(
+                                text -> text.matches(
+                                        "(?s).*(\\b(add|create|new|copy|cp|edit|update|restore|import)\\b|CREATE|UPDATE|RESTORE).*"));
     }
 
     private static String describeSubjects(Scenario scenario) {

@@ -24,7 +24,7 @@ public final class ConditionParser {
             PhrasePattern.of(
                     "<stream> has at least <number> messages",
                     slots -> new Condition.HasMessages(
-                            slots.read(0, NameParser::validateStreamName), slots.read(1, Numbers::parse))),
+                            slots.read(0, NameParser::validateStreamReference), slots.read(1, Numbers::parse))),
             PhrasePattern.of(
                     "<group> has a leader", slots -> new Condition.HasLeader(slots.read(0, NameParser::parseGroup))),
             PhrasePattern.of(

@@ -46,7 +46,7 @@ public final class ExpectationParser {
                         slots.read(0, NameParser::parseGroup), slots.read(1, DurationFormat::parse)));
         add(
                 "replicas of <stream>: equal",
-                slots -> new Expectation.ReplicasEqual(slots.read(0, NameParser::validateStreamName)));
+                slots -> new Expectation.ReplicasEqual(slots.read(0, NameParser::validateStreamReference)));
         add(
                 "acked by <server> during <fault><compare>",
                 slots -> new Expectation.AckCountDuringFault(

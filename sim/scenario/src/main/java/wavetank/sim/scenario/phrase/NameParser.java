@@ -53,14 +53,18 @@ public final class NameParser {
         int separatorIndex = text.indexOf('>');
         if (separatorIndex < 0) {
             String name = text.strip();
-            return name.equals("meta") ? new GroupRef.Meta() : new GroupRef.Stream(validateAssetName("stream", name));
+            return name.equals("meta") ? new GroupRef.Meta() : new GroupRef.Stream(validateStreamReference(name));
         }
         String stream = text.substring(0, separatorIndex).strip();
         String consumer = text.substring(separatorIndex + 1).strip();
-        return new GroupRef.Consumer(validateAssetName("stream", stream), validateAssetName("consumer", consumer));
+        return new GroupRef.Consumer(validateStreamReference(stream), validateAssetName("consumer", consumer));
     }
 
-    static String validateStreamName(String text) {
-        return validateAssetName("stream", text);
+    /** Validates a reference to a stream: its name, or {@code ACCOUNT/STREAM}. */
+    public static String validateStreamReference(String text) {
+        int separator = text.indexOf('/');
+        boolean isQualified = separator > 0 && isServerName(text.substring(0, separator));
+        validateAssetName("stream", isQualified ? GroupRef.streamName(text) : text);
+        return text;
     }
 }

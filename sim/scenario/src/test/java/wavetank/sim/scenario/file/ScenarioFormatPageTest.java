@@ -132,6 +132,7 @@ final class ScenarioFormatPageTest {
             case "network actions" -> List.copyOf(NetworkActionParser.ALL);
             case "process actions" -> List.copyOf(ActionParser.PROCESS_ACTIONS);
             case "disk actions" -> List.copyOf(DiskActionParser.ALL);
+            case "client actions" -> List.copyOf(ClientActionParser.ALL);
             case "operations" -> List.copyOf(OperatorActionParser.ALL);
             default -> keysAt(table);
         };
@@ -173,12 +174,14 @@ final class ScenarioFormatPageTest {
         NodeSchema schema = key.parser().schema();
         rows.append("| `" + prefix + key.name() + "` | " + describe(schema) + " | " + key.description())
                 .append(key.required() ? " Required. |\n" : " |\n");
-        if (documented.containsAll(nestedKeys(schema))) {
+        if (documented.containsAll(nestedKeys(schema)) || key.description().contains("Takes the same keys")) {
             return;
         }
         for (Key<?> nested : nestedKeys(schema)) {
             boolean isTarget = nested.equals(ActionKeys.TARGET) || nested.equals(DiskActionParser.SERVERS);
-            if (!isTarget && !table.contains(nested)) {
+            if (!isTarget
+                    && !table.contains(nested)
+                    && !(table.contains(ClientActionParser.ALL.get(0)) && documented.contains(nested))) {
                 appendRows(rows, prefix + key.name() + ".", nested, table, documented);
             }
         }

@@ -133,8 +133,8 @@ final class ScenarioWriterTest {
               - {at: 1.000001s, kill: {target: server all, during: after wal append, occurrence: 2}, for: 1us, as: x, note: hi}
               - {after: 1h, power off: {target: [server F1, '1'], within: 1s, unsynced: torn}}
               - {when: 'a:b,[c]{d}# has a leader', within: 1s, stop: 'leader of a:b,[c]{d}#'}
-              - {every: 1m, start: {target: $x, recovery: 1s}}
-              - restart: {target: any of [w, one], down for: 0s}
+              - {every: 1m, until: 90m, start: {target: $x, recovery: 1s}}
+              - restart: {target: 'any of [w, one]', down for: 0s}
               - pause: one follower of S > P
               - resume: that server
               - lame duck: tag az:a
@@ -177,6 +177,25 @@ final class ScenarioWriterTest {
               - start workload: 'null'
               - stop workload: all
               - mark: '1'
+              - add stream: {name: NEW, subjects: ['a b', ''], replicas: 0, max_bytes: -7, max_age: -1ns, placement: {cluster: '?'}, account: B}
+              - update stream: {name: NEW, mirror: NONE, compression: zip}
+              - purge: {stream: B/NEW, filter: a.*, keep: 1}
+              - delete message: {stream: NEW, sequence: 2}
+              - scale: {stream: NEW, replicas: 3}
+              - move: {stream: NEW, from: w, cluster: west, tags: [a]}
+              - remove peer: {stream: NEW, server: leader of NEW}
+              - remove server: w
+              - add consumer: {stream: NEW, durable: C, ack: none, max deliver: -2}
+              - update consumer: {stream: NEW, name: C, ephemeral: yes, push: yes}
+              - transfer leadership: {group: B/NEW > C, to: w}
+              - publish: {to: a, base64: AP8=, size: 1KiB, headers: [{A: '1'}, {A: ''}], connect to: w, timeout: 1us}
+              - request: {to: $SYS.REQ.SERVER.PING, payload: "é", headers: {A: b}, account: $SYS}
+              - fetch: {consumer: NEW > C, batch: 2, wait: 1s}
+              - ack: {consumer: NEW > C, sequence: 1, delivery: 2, type: nak, delay: 1s}
+              - delete consumer: NEW > C
+              - delete stream: NEW
+              - add workload: {name: later, publish: {to: nowhere}}
+              - settle: yes
               - wait: 5us
               - expect: S has a leader
             faults: [{at: 0s, kill: w}]
