@@ -1,8 +1,10 @@
 package wavetank.core.api;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import wavetank.core.api.stream.Storage;
 
 /** JetStream limits of an account, in bytes and counts; −1 means unlimited. */
+@RecordBuilder
 public record AccountLimits(
         long maxMemory,
         long maxStorage,
@@ -17,5 +19,10 @@ public record AccountLimits(
     /** Returns the byte limit for the given storage type, or −1 if unlimited. */
     public long maxBytes(Storage storage) {
         return storage == Storage.FILE ? maxStorage : maxMemory;
+    }
+
+    /** Returns a builder initialized from these limits. */
+    public AccountLimitsBuilder toBuilder() {
+        return AccountLimitsBuilder.builder(this);
     }
 }

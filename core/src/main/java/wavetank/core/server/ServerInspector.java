@@ -3,7 +3,9 @@ package wavetank.core.server;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import wavetank.core.api.consumer.ConsumerInfo;
 import wavetank.core.api.stream.Storage;
+import wavetank.core.api.stream.StreamInfo;
 import wavetank.core.consumer.ConsumerNode;
 import wavetank.core.meta.ConsumerAssignment;
 import wavetank.core.meta.MetaState;
@@ -131,6 +133,18 @@ public final class ServerInspector {
     public @Nullable ConsumerAssignment hostedAssignment(String account, String stream, String consumer) {
         HostedConsumer hosted = replicas.consumer(account, stream, consumer);
         return hosted == null ? null : hosted.assignment();
+    }
+
+    /** Returns the info of the local stream replica as {@code STREAM.INFO} reports it, without alternates, or null. */
+    public @Nullable StreamInfo streamInfo(String account, String stream) {
+        HostedStream hosted = replicas.stream(account, stream);
+        return hosted == null ? null : api.assetInfoFactory().stream(hosted);
+    }
+
+    /** Returns the info of the local consumer replica as {@code CONSUMER.INFO} reports it, or null. */
+    public @Nullable ConsumerInfo consumerInfo(String account, String stream, String consumer) {
+        HostedConsumer hosted = replicas.consumer(account, stream, consumer);
+        return hosted == null ? null : api.assetInfoFactory().consumer(hosted, true);
     }
 
     /** Returns all local stream replicas. */

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Collection;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import wavetank.sim.model.text.DurationFormat;
@@ -65,6 +66,14 @@ final class Arguments {
     /** Returns a subject that a pattern matches, such as {@code orders.new} for {@code orders.>}. */
     static String literalSubject(String pattern) {
         return WILDCARD.matcher(pattern).replaceAll("new");
+    }
+
+    /** Copies a variable-length argument that must not be or contain null. */
+    static <T> List<T> listOf(T[] values, String name) {
+        for (T value : requireNonNull(values, name)) {
+            requireNonNull(value, () -> name + " must not contain null");
+        }
+        return List.of(values);
     }
 
     static void requireAtLeast(long value, long min, String name) {

@@ -12,6 +12,16 @@ import java.util.List;
 public record Placement(String cluster, List<String> tags, String preferred) {
     public static final Placement NONE = new Placement("", List.of(), "");
 
+    /** Returns a placement in a cluster, on servers that have all the tags. */
+    public static Placement inCluster(String cluster, String... tags) {
+        return new Placement(cluster, List.of(tags), "");
+    }
+
+    /** Returns a placement in any cluster, on servers that have all the tags. */
+    public static Placement tagged(String... tags) {
+        return inCluster("", tags);
+    }
+
     public boolean isEmpty() {
         return cluster.isEmpty() && tags.isEmpty() && preferred.isEmpty();
     }

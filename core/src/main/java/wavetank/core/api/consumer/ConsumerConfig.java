@@ -126,6 +126,14 @@ public record ConsumerConfig(
                 .priorityPolicy("");
     }
 
+    /**
+     * Returns a builder for a durable pull consumer that delivers all messages and needs an acknowledgment for each. In
+     * contrast, the ack policy of {@link #builder()} is {@link AckPolicy#NONE}.
+     */
+    public static ConsumerConfigBuilder builder(String durableName) {
+        return builder().durableName(durableName).ackPolicy(AckPolicy.EXPLICIT);
+    }
+
     /** Returns a builder initialized from this configuration. */
     public ConsumerConfigBuilder toBuilder() {
         return ConsumerConfigBuilder.builder(this);

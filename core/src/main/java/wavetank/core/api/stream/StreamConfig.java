@@ -83,6 +83,15 @@ public record StreamConfig(
                 .metadata(Collections.emptySortedMap());
     }
 
+    /**
+     * Returns a builder for a stream with one replica, file storage and no limits.
+     *
+     * @param subjects the subjects that the stream captures; if there are none, it captures its name
+     */
+    public static StreamConfigBuilder builder(String name, String... subjects) {
+        return builder().name(name).subjects(List.of(subjects)).numReplicas(1);
+    }
+
     /** Returns a builder initialized from this configuration. */
     public StreamConfigBuilder toBuilder() {
         return StreamConfigBuilder.builder(this);

@@ -116,7 +116,8 @@ public final class AdvisoryPublisher {
     public void domainLeaderElected(String leader, Supplier<List<PeerInfo>> replicas) {
         Advisory.DomainLeaderElected advisoryWithoutReplicas =
                 new Advisory.DomainLeaderElected(leader, List.of(), spec.cluster(), spec.domain());
-        if (runtime.hasInterest(AccountConfig.SYSTEM_ACCOUNT, advisoryWithoutReplicas.subject())) {
+        if (runtime.observesAdvisories()
+                || runtime.hasInterest(AccountConfig.SYSTEM_ACCOUNT, advisoryWithoutReplicas.subject())) {
             publish(
                     AccountConfig.SYSTEM_ACCOUNT,
                     new Advisory.DomainLeaderElected(leader, replicas.get(), spec.cluster(), spec.domain()));
@@ -186,6 +187,9 @@ public final class AdvisoryPublisher {
 
     /** Publishes an advisory in an account if the subject has a subscriber there. */
     public void publish(String account, Advisory advisory) {
+        if (runtime.observesAdvisories() && advisory.subject().startsWith("$JS.EVENT.")) {
+            runtime.observe(account, advisory);
+        }
         if (runtime.hasInterest(account, advisory.subject())) {
             runtime.publish(account, toEvent(advisory));
         }
@@ -204,6 +208,9 @@ public final class AdvisoryPublisher {
             String account,
             Supplier<List<PeerInfo>> replicas,
             Function<String, Function<List<PeerInfo>, Advisory>> factory) {
+        if (runtime.observesAdvisories()) {
+            runtime.observe(account, factory.apply(account).apply(replicas.get()));
+        }
         String subject = factory.apply("").apply(List.of()).subject();
         boolean systemHasInterest = runtime.hasInterest(AccountConfig.SYSTEM_ACCOUNT, subject);
         boolean ownerHasInterest = runtime.hasInterest(account, subject);

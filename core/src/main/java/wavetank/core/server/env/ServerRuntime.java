@@ -1,6 +1,7 @@
 package wavetank.core.server.env;
 
 import java.util.List;
+import wavetank.core.api.Advisory;
 import wavetank.core.api.ApiRequest;
 import wavetank.core.api.ApiResponse;
 import wavetank.core.api.Outbox;
@@ -59,4 +60,10 @@ public interface ServerRuntime extends Scheduler, Outbox, RaftHost {
 
     /** Publishes an unsolicited report to the subscribers in an account. */
     void publish(String account, String subject, ApiResponse report);
+
+    /** Returns whether {@link #observe} must be called for every advisory. */
+    boolean observesAdvisories();
+
+    /** Shows an advisory to the simulator, whether or not its subject has a subscriber. This sends no message. */
+    void observe(String account, Advisory advisory);
 }

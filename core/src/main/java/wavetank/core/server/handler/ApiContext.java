@@ -193,4 +193,8 @@ public final class ApiContext {
                 && group.preferred() == spec.index()
                 && env.now() - member.view().startedAt() < LEADERLESS_GRACE_PERIOD;
     }
+
+    public AssetInfoFactory assetInfoFactory() {
+        return assetInfoFactory;
+    }
 }

@@ -92,6 +92,11 @@ public final class AssetInfoFactory {
                         meta.consumers(stream.account(), stream.name()).size());
     }
 
+    /** Returns the info with the server's metadata, and without details or alternates. */
+    public StreamInfo stream(HostedStream hosted) {
+        return stream(hosted, true, state(hosted, false, ""));
+    }
+
     private StreamInfo stream(HostedStream hosted, boolean includeServerMetadata, StreamState state) {
         StreamAssignment assignment = hosted.assignment;
         return new StreamInfo(

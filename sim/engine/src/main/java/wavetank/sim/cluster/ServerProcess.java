@@ -237,6 +237,16 @@ final class ServerProcess implements ServerRuntime {
     }
 
     @Override
+    public boolean observesAdvisories() {
+        return runtime.observer().observesAdvisories();
+    }
+
+    @Override
+    public void observe(String account, Advisory advisory) {
+        runtime.observer().onAdvisory(now(), account, advisory);
+    }
+
+    @Override
     public void publish(String account, Advisory.Event event) {
         publish(account, event.advisory().subject(), Headers.NONE, AdvisoryJson.write(event));
     }

@@ -1,6 +1,7 @@
 package wavetank.sim.trace;
 
 import java.util.Arrays;
+import wavetank.core.api.Advisory;
 import wavetank.core.api.ApiResponse;
 import wavetank.core.api.Inbox;
 import wavetank.core.api.common.Headers;
@@ -148,6 +149,23 @@ public final class CompositeObserver implements ClusterObserver {
     public void onServerStateChange(long now, int server, ServerState state) {
         for (ClusterObserver observer : observers) {
             observer.onServerStateChange(now, server, state);
+        }
+    }
+
+    @Override
+    public boolean observesAdvisories() {
+        for (ClusterObserver observer : observers) {
+            if (observer.observesAdvisories()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    @Override
+    public void onAdvisory(long now, String account, Advisory advisory) {
+        for (ClusterObserver observer : observers) {
+            observer.onAdvisory(now, account, advisory);
         }
     }
 }

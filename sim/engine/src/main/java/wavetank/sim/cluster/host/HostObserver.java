@@ -1,5 +1,6 @@
 package wavetank.sim.cluster.host;
 
+import wavetank.core.api.Advisory;
 import wavetank.core.raft.LogLevel;
 import wavetank.core.stream.StreamNode;
 import wavetank.core.stream.store.StoredMessage;
@@ -20,4 +21,12 @@ public interface HostObserver {
 
     /** Called when a replica has been loaded from a backup. */
     default void onStreamRestored(long now, StreamNode replica) {}
+
+    /** Returns whether {@link #onAdvisory} must be called. If not, servers build only the advisories that have a subscriber. */
+    default boolean observesAdvisories() {
+        return false;
+    }
+
+    /** Called once for each JetStream advisory, with the account that it concerns. */
+    default void onAdvisory(long now, String account, Advisory advisory) {}
 }

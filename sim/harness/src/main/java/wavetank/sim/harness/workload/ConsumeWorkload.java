@@ -61,6 +61,10 @@ final class ConsumeWorkload implements WorkloadDriver, ResponseListener {
         return everStarted && !running;
     }
 
+    long receivedCount() {
+        return receivedCount;
+    }
+
     long redeliveredCount() {
         return redeliveredCount;
     }

@@ -72,6 +72,23 @@ public final class WorkloadManager {
         schedule(driver);
     }
 
+    /** The state and counters of one workload. A counter that does not apply to the type of workload is 0. */
+    public record Progress(boolean done, long acknowledged, long failed, long received, long redelivered) {}
+
+    /** Returns the progress of the named workload, which must exist. */
+    public Progress progress(String name) {
+        WorkloadDriver driver = drivers.stream()
+                .filter(candidate -> candidate.spec().name().equals(name))
+                .findFirst()
+                .orElseThrow();
+        if (driver instanceof PublishWorkload publisher) {
+            return new Progress(driver.isDone(), publisher.ackedCount(), publisher.errorCount(), 0, 0);
+        }
+        return driver instanceof ConsumeWorkload consumer
+                ? new Progress(driver.isDone(), 0, 0, consumer.receivedCount(), consumer.redeliveredCount())
+                : new Progress(driver.isDone(), 0, 0, 0, 0);
+    }
+
     public boolean contains(String name) {
         return drivers.stream().anyMatch(driver -> driver.spec().name().equals(name));
     }

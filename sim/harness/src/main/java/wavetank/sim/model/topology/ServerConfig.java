@@ -1,5 +1,6 @@
 package wavetank.sim.model.topology;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -15,6 +16,7 @@ import wavetank.sim.model.text.DurationFormat;
  * @param metaCompact number of meta log entries that triggers a snapshot
  * @param metaCompactSize size of the meta log, in bytes, that triggers a snapshot
  */
+@RecordBuilder
 public record ServerConfig(
         Optional<Sync> sync,
         OptionalLong pingIntervalMicros,
