@@ -404,22 +404,30 @@ public final class Cluster {
     }
 
     /**
-     * Performs any fault or operator action now.
+     * Performs any fault or operator action now. It does not wait for a fault to end.
      *
      * @param action the action, such as {@code ClusterAction.fillDisk(Target.server("n1"))}
+     * @throws IllegalArgumentException if the action names an unknown server, cluster, tag, stream or consumer
      * @throws IllegalStateException if the action does not apply to the current state
+     * @throws JetStreamException if the action is an operator's request or a publish, and the request fails
      */
     public void perform(ClusterAction action) {
-        throw new UnsupportedOperationException("perform " + requireNonNull(action, "action"));
+        new ActionRunner(driver).perform(requireNonNull(action, "action"));
     }
 
     /**
-     * Performs the steps of a schedule in order, each after its delay. A step that does not apply is skipped.
+     * Performs the steps of a schedule in order, each after its delay, and then runs until every fault that has a
+     * {@linkplain ClusterAction#duration duration} has ended. It does not wait for the cluster to recover; call
+     * {@link #healAndSettle()} for that.
+     *
+     * <p>A step that does not apply, such as killing a leader while there is none, is skipped. A request that fails is
+     * not retried. Neither throws; both appear among the events in a failure report.
      *
      * @param schedule the schedule
+     * @throws IllegalArgumentException if the schedule names an unknown server, cluster, tag, stream or consumer
      */
     public void run(FaultSchedule schedule) {
-        throw new UnsupportedOperationException("run " + requireNonNull(schedule, "schedule"));
+        new ActionRunner(driver).run(requireNonNull(schedule, "schedule"));
     }
 
     // ---- membership

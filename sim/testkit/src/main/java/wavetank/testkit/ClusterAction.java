@@ -13,11 +13,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
-import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import wavetank.core.api.common.Placement;
 import wavetank.sim.harness.fault.FaultInjector;
+import wavetank.sim.harness.fault.FaultInjector.NotApplicableException;
 import wavetank.sim.model.Action;
 import wavetank.sim.model.FaultOptions.CrashPoint;
 import wavetank.sim.model.FaultOptions.Direction;
@@ -38,7 +39,7 @@ import wavetank.sim.model.topology.ServerProfile;
 
 /**
  * A fault, a recovery from a fault, or an operator's request. Creating an action changes nothing: pass it to
- * {@code Cluster.perform}, or add it to a {@link FaultSchedule}.
+ * {@link Cluster#perform}, or add it to a {@link FaultSchedule}.
  *
  * <pre>{@code
  * GroupTarget orders = GroupTarget.stream("ORDERS");
@@ -48,12 +49,12 @@ import wavetank.sim.model.topology.ServerProfile;
  * }</pre>
  *
  * <p>A fault stays in effect until the duration given to {@link #lasting} has passed, a recovery such as {@link #start}
- * or {@link #heal()} ends it, or the test calls {@code Cluster.healAndSettle}. Faults and recoveries take no virtual
+ * or {@link #heal()} ends it, or the test calls {@link Cluster#healAndSettle}. Faults and recoveries take no virtual
  * time. An operator's request advances time until the cluster responds.
  *
  * <p>An action ignores the selected servers that are in the wrong state for it, such as a stopped server for
- * {@link #pause}. If no server remains, the action <em>does not apply</em>: {@code Cluster.perform} throws, and
- * {@code Cluster.run} skips the step.
+ * {@link #pause}. If no server remains, the action <em>does not apply</em>: {@link Cluster#perform} throws, and
+ * {@link Cluster#run} skips the step.
  *
  * <p>The actions that {@linkplain ActionKind#destroysStorage destroy storage} can make a real NATS cluster lose
  * acknowledged messages. The kit reports such a loss as an anomaly, which fails the test unless the cluster's builder
@@ -72,7 +73,7 @@ public final class ClusterAction {
     private final String template;
 
     private final List<Object> arguments;
-    private final Consumer<ActionExecution> effect;
+    private final ActionTranslator.Translation translation;
 
     /** The time after which the fault ends, or null if it does not end by itself. */
     private final @Nullable Duration duration;
@@ -81,18 +82,18 @@ public final class ClusterAction {
             ActionKind kind,
             String template,
             List<Object> arguments,
-            Consumer<ActionExecution> effect,
+            ActionTranslator.Translation translation,
             @Nullable Duration duration) {
         this.kind = kind;
         this.template = template;
         this.arguments = arguments;
-        this.effect = effect;
+        this.translation = translation;
         this.duration = duration;
     }
 
     private static ClusterAction of(
-            ActionKind kind, Consumer<ActionExecution> effect, String template, Object... arguments) {
-        return new ClusterAction(kind, template, List.of(arguments), effect, null);
+            ActionKind kind, ActionTranslator.Translation translation, String template, Object... arguments) {
+        return new ClusterAction(kind, template, List.of(arguments), translation, null);
     }
 
     // Processes
@@ -106,11 +107,7 @@ public final class ClusterAction {
      */
     public static ClusterAction kill(Target target) {
         requireNonNull(target, "target");
-        return of(
-                ActionKind.KILL,
-                e -> e.inject(new Action.Kill(e.servers(target), Optional.empty())),
-                "kill %s",
-                target);
+        return of(ActionKind.KILL, t -> new Action.Kill(t.servers(target), Optional.empty()), "kill %s", target);
     }
 
     /**
@@ -129,7 +126,7 @@ public final class ClusterAction {
         Optional<Action.CrashTrigger> trigger = Optional.of(new Action.CrashTrigger(point, occurrence));
         return of(
                 ActionKind.KILL_AT_CRASH_POINT,
-                e -> e.inject(new Action.Kill(e.servers(target), trigger)),
+                t -> new Action.Kill(t.servers(target), trigger),
                 "kill %s %s (occurrence %s)",
                 target,
                 point,
@@ -144,7 +141,7 @@ public final class ClusterAction {
      */
     public static ClusterAction stop(Target target) {
         requireNonNull(target, "target");
-        return of(ActionKind.STOP, e -> e.inject(new Action.Stop(e.servers(target))), "stop %s", target);
+        return of(ActionKind.STOP, t -> new Action.Stop(t.servers(target)), "stop %s", target);
     }
 
     /**
@@ -156,7 +153,7 @@ public final class ClusterAction {
      */
     public static ClusterAction lameDuck(Target target) {
         requireNonNull(target, "target");
-        return of(ActionKind.LAME_DUCK, e -> e.inject(new Action.LameDuck(e.servers(target))), "lame duck %s", target);
+        return of(ActionKind.LAME_DUCK, t -> new Action.LameDuck(t.servers(target)), "lame duck %s", target);
     }
 
     /**
@@ -181,7 +178,7 @@ public final class ClusterAction {
         long downtimeMicros = Arguments.micros(downtime, "downtime");
         return of(
                         ActionKind.RESTART,
-                        e -> e.inject(new Action.Restart(e.servers(target), downtimeMicros, 0)),
+                        t -> new Action.Restart(t.servers(target), downtimeMicros, 0),
                         "restart %s",
                         target)
                 .endingAfter(downtimeMicros);
@@ -195,7 +192,7 @@ public final class ClusterAction {
      */
     public static ClusterAction start(Target target) {
         requireNonNull(target, "target");
-        return of(ActionKind.START, e -> e.inject(new Action.Start(e.servers(target), 0)), "start %s", target);
+        return of(ActionKind.START, t -> new Action.Start(t.servers(target), 0), "start %s", target);
     }
 
     /**
@@ -210,7 +207,7 @@ public final class ClusterAction {
         long recoveryMicros = Arguments.micros(recovery, "recovery");
         return of(
                 ActionKind.START,
-                e -> e.inject(new Action.Start(e.servers(target), recoveryMicros)),
+                t -> new Action.Start(t.servers(target), recoveryMicros),
                 "start %s with %s of recovery",
                 target,
                 recovery);
@@ -224,7 +221,7 @@ public final class ClusterAction {
      */
     public static ClusterAction pause(Target target) {
         requireNonNull(target, "target");
-        return of(ActionKind.PAUSE, e -> e.inject(new Action.Pause(e.servers(target))), "pause %s", target);
+        return of(ActionKind.PAUSE, t -> new Action.Pause(t.servers(target)), "pause %s", target);
     }
 
     /**
@@ -235,7 +232,7 @@ public final class ClusterAction {
      */
     public static ClusterAction resume(Target target) {
         requireNonNull(target, "target");
-        return of(ActionKind.RESUME, e -> e.inject(new Action.Resume(e.servers(target))), "resume %s", target);
+        return of(ActionKind.RESUME, t -> new Action.Resume(t.servers(target)), "resume %s", target);
     }
 
     /**
@@ -250,7 +247,7 @@ public final class ClusterAction {
         Arguments.requireRange(factor, 1, MAX_COUNT, "factor");
         return of(
                 ActionKind.OVERLOAD,
-                e -> e.inject(new Action.Overload(e.servers(target), factor)),
+                t -> new Action.Overload(t.servers(target), factor),
                 "overload %s by a factor of %s",
                 target,
                 factor);
@@ -266,7 +263,7 @@ public final class ClusterAction {
         requireNonNull(target, "target");
         return of(
                 ActionKind.PAUSE_APPLIES,
-                e -> e.inject(new Action.PauseApplies(e.servers(target))),
+                t -> new Action.PauseApplies(t.servers(target)),
                 "pause meta applies on %s",
                 target);
     }
@@ -281,7 +278,7 @@ public final class ClusterAction {
         requireNonNull(target, "target");
         return of(
                 ActionKind.OBSERVE,
-                e -> e.inject(new Action.EnterObserverMode(e.servers(target))),
+                t -> new Action.EnterObserverMode(t.servers(target)),
                 "make %s a meta observer",
                 target);
     }
@@ -303,7 +300,7 @@ public final class ClusterAction {
         }
         return of(
                 ActionKind.UPGRADE,
-                e -> e.inject(new Action.Upgrade(e.servers(target), version)),
+                t -> new Action.Upgrade(t.servers(target), version),
                 "upgrade %s to %s",
                 target,
                 version);
@@ -324,12 +321,12 @@ public final class ClusterAction {
         long offsetMicros = Arguments.signedMicros(offset, "offset");
         return of(
                 ActionKind.CLOCK,
-                e -> e.inject(new Action.Clock(
-                        e.servers(target),
+                t -> new Action.Clock(
+                        t.servers(target),
                         OptionalLong.of(offsetMicros),
                         OptionalDouble.empty(),
                         OptionalLong.empty(),
-                        Optional.empty())),
+                        Optional.empty()),
                 "skew clock of %s by %s",
                 target,
                 offset);
@@ -347,12 +344,12 @@ public final class ClusterAction {
         Arguments.requireRange(ppm, -1_000, 1_000, "ppm");
         return of(
                 ActionKind.CLOCK,
-                e -> e.inject(new Action.Clock(
-                        e.servers(target),
+                t -> new Action.Clock(
+                        t.servers(target),
                         OptionalLong.empty(),
                         OptionalDouble.of(ppm),
                         OptionalLong.empty(),
-                        Optional.empty())),
+                        Optional.empty()),
                 "drift clock of %s by %s ppm",
                 target,
                 ppm);
@@ -373,12 +370,12 @@ public final class ClusterAction {
         Arguments.requireAtLeast(period.toMillis(), 1, "period in milliseconds");
         return of(
                 ActionKind.CLOCK,
-                e -> e.inject(new Action.Clock(
-                        e.servers(target),
+                t -> new Action.Clock(
+                        t.servers(target),
                         OptionalLong.empty(),
                         OptionalDouble.empty(),
                         OptionalLong.empty(),
-                        Optional.of(strobe))),
+                        Optional.of(strobe)),
                 "strobe clock of %s by %s every %s",
                 target,
                 amplitude,
@@ -411,8 +408,7 @@ public final class ClusterAction {
         requireNonNull(mode, "mode");
         return of(
                 ActionKind.PARTITION,
-                e -> e.inject(
-                        new Action.Partition(new PartitionLayout.Separated(e.properSubset(target)), direction, mode)),
+                t -> new Action.Partition(new PartitionLayout.Separated(t.side(target)), direction, mode),
                 "partition %s from the rest%s",
                 target,
                 options(direction, mode));
@@ -429,8 +425,8 @@ public final class ClusterAction {
         Arguments.requireAtLeast(copy.size(), 1, "the number of sides");
         return of(
                 ActionKind.PARTITION,
-                e -> e.inject(new Action.Partition(
-                        new PartitionLayout.Groups(e.sides(copy)), Direction.BOTH, PartitionMode.BLACKHOLE)),
+                t -> new Action.Partition(
+                        new PartitionLayout.Groups(t.sides(copy)), Direction.BOTH, PartitionMode.BLACKHOLE),
                 "partition into %s and the rest",
                 copy);
     }
@@ -446,8 +442,7 @@ public final class ClusterAction {
         requireNonNull(shape, "shape");
         return of(
                 ActionKind.PARTITION,
-                e -> e.inject(new Action.Partition(
-                        new PartitionLayout.Named(shape), Direction.BOTH, PartitionMode.BLACKHOLE)),
+                t -> new Action.Partition(new PartitionLayout.Named(shape), Direction.BOTH, PartitionMode.BLACKHOLE),
                 "partition in the shape %s",
                 shape);
     }
@@ -478,7 +473,7 @@ public final class ClusterAction {
         requireNonNull(mode, "mode");
         return of(
                 ActionKind.ISOLATE,
-                e -> e.inject(new Action.Isolate(e.servers(target), direction, mode, false)),
+                t -> new Action.Isolate(t.servers(target), direction, mode, false),
                 "isolate %s%s",
                 target,
                 options(direction, mode));
@@ -498,7 +493,7 @@ public final class ClusterAction {
         requireNonNull(direction, "direction");
         return of(
                 ActionKind.CUT_GATEWAY,
-                e -> e.cutGateway(first, second, direction),
+                t -> t.cutGateway(first, second, direction),
                 "cut gateway between %s and %s%s",
                 first,
                 second,
@@ -517,11 +512,11 @@ public final class ClusterAction {
         LatencySpec fixed = new LatencySpec.Fixed(Arguments.micros(latency, "latency"));
         return of(
                 ActionKind.SLOW_LINKS,
-                e -> e.inject(new Action.SlowLinks(
-                        new LinkSelector.OfServers(e.servers(target)),
+                t -> new Action.SlowLinks(
+                        new LinkSelector.OfServers(t.servers(target)),
                         Optional.of(fixed),
                         OptionalLong.empty(),
-                        OptionalDouble.empty())),
+                        OptionalDouble.empty()),
                 "slow links of %s to %s",
                 target,
                 latency);
@@ -541,11 +536,11 @@ public final class ClusterAction {
         LatencySpec uniform = new LatencySpec.Uniform(Arguments.micros(min, "min"), Arguments.micros(max, "max"));
         return of(
                 ActionKind.SLOW_LINKS,
-                e -> e.inject(new Action.SlowLinks(
-                        new LinkSelector.OfServers(e.servers(target)),
+                t -> new Action.SlowLinks(
+                        new LinkSelector.OfServers(t.servers(target)),
                         Optional.of(uniform),
                         OptionalLong.empty(),
-                        OptionalDouble.empty())),
+                        OptionalDouble.empty()),
                 "slow links of %s to %s..%s",
                 target,
                 min,
@@ -566,11 +561,11 @@ public final class ClusterAction {
         LatencySpec fixed = new LatencySpec.Fixed(Arguments.micros(latency, "latency"));
         return of(
                 ActionKind.SLOW_LINKS,
-                e -> e.inject(new Action.SlowLinks(
-                        new LinkSelector.Single(e.servers(from), e.servers(to), false),
+                t -> new Action.SlowLinks(
+                        new LinkSelector.Single(t.servers(from), t.servers(to), false),
                         Optional.of(fixed),
                         OptionalLong.empty(),
-                        OptionalDouble.empty())),
+                        OptionalDouble.empty()),
                 "slow links from %s to %s to %s",
                 from,
                 to,
@@ -589,11 +584,11 @@ public final class ClusterAction {
         Arguments.requireAtLeast(bytesPerSecond, 1, "bytesPerSecond");
         return of(
                 ActionKind.SLOW_LINKS,
-                e -> e.inject(new Action.SlowLinks(
-                        new LinkSelector.OfServers(e.servers(target)),
+                t -> new Action.SlowLinks(
+                        new LinkSelector.OfServers(t.servers(target)),
                         Optional.empty(),
                         OptionalLong.of(bytesPerSecond),
-                        OptionalDouble.empty())),
+                        OptionalDouble.empty()),
                 "limit links of %s to %s bytes/s",
                 target,
                 bytesPerSecond);
@@ -613,11 +608,11 @@ public final class ClusterAction {
         Arguments.requireAtLeast(bytesPerSecond, 1, "bytesPerSecond");
         return of(
                 ActionKind.SLOW_LINKS,
-                e -> e.inject(new Action.SlowLinks(
-                        new LinkSelector.Single(e.servers(from), e.servers(to), false),
+                t -> new Action.SlowLinks(
+                        new LinkSelector.Single(t.servers(from), t.servers(to), false),
                         Optional.empty(),
                         OptionalLong.of(bytesPerSecond),
-                        OptionalDouble.empty())),
+                        OptionalDouble.empty()),
                 "limit links from %s to %s to %s bytes/s",
                 from,
                 to,
@@ -637,11 +632,11 @@ public final class ClusterAction {
         Arguments.requireRange(probability, 0, 1, "probability");
         return of(
                 ActionKind.SLOW_LINKS,
-                e -> e.inject(new Action.SlowLinks(
-                        new LinkSelector.OfServers(e.servers(target)),
+                t -> new Action.SlowLinks(
+                        new LinkSelector.OfServers(t.servers(target)),
                         Optional.empty(),
                         OptionalLong.empty(),
-                        OptionalDouble.of(probability))),
+                        OptionalDouble.of(probability)),
                 "lose packets of %s with probability %s",
                 target,
                 probability);
@@ -661,11 +656,11 @@ public final class ClusterAction {
         Arguments.requireRange(probability, 0, 1, "probability");
         return of(
                 ActionKind.SLOW_LINKS,
-                e -> e.inject(new Action.SlowLinks(
-                        new LinkSelector.Single(e.servers(from), e.servers(to), false),
+                t -> new Action.SlowLinks(
+                        new LinkSelector.Single(t.servers(from), t.servers(to), false),
                         Optional.empty(),
                         OptionalLong.empty(),
-                        OptionalDouble.of(probability))),
+                        OptionalDouble.of(probability)),
                 "lose packets from %s to %s with probability %s",
                 from,
                 to,
@@ -681,7 +676,7 @@ public final class ClusterAction {
      */
     public static ClusterAction clog(Target target) {
         requireNonNull(target, "target");
-        return of(ActionKind.CLOG, e -> e.inject(new Action.Clog(e.servers(target))), "clog %s", target)
+        return of(ActionKind.CLOG, t -> new Action.Clog(t.servers(target)), "clog %s", target)
                 .lasting(DEFAULT_CLOG);
     }
 
@@ -696,11 +691,7 @@ public final class ClusterAction {
     public static ClusterAction swizzle(Target target, Duration period) {
         requireNonNull(target, "target");
         long periodMicros = Arguments.positiveMicros(period, "period");
-        return of(
-                        ActionKind.SWIZZLE,
-                        e -> e.inject(new Action.Swizzle(e.servers(target), periodMicros)),
-                        "swizzle %s",
-                        target)
+        return of(ActionKind.SWIZZLE, t -> new Action.Swizzle(t.servers(target), periodMicros), "swizzle %s", target)
                 .endingAfter(2 * periodMicros);
     }
 
@@ -718,10 +709,10 @@ public final class ClusterAction {
         requireNonNull(to, "to");
         Arguments.requireRange(probability, 0, 1, "probability");
         Arguments.requireAtLeast(requireNonNull(messages, "messages").length, 1, "the number of message types");
-        List<MessageKind> kinds = List.copyOf(EnumSet.copyOf(List.of(messages)));
+        List<MessageKind> kinds = List.copyOf(EnumSet.copyOf(Arguments.listOf(messages, "messages")));
         return of(
                 ActionKind.DROP,
-                e -> e.inject(new Action.Drop(kinds, e.servers(from), e.servers(to), probability)),
+                t -> new Action.Drop(kinds, t.servers(from), t.servers(to), probability),
                 "drop %s from %s to %s with probability %s",
                 kinds,
                 from,
@@ -731,7 +722,7 @@ public final class ClusterAction {
 
     /** {@return an action that ends all network faults} It does not start or resume servers. */
     public static ClusterAction heal() {
-        return of(ActionKind.HEAL, e -> e.inject(new Action.Heal(new HealTarget.All())), "heal network");
+        return of(ActionKind.HEAL, t -> new Action.Heal(new HealTarget.All()), "heal network");
     }
 
     /**
@@ -744,7 +735,7 @@ public final class ClusterAction {
         requireNonNull(target, "target");
         return of(
                 ActionKind.HEAL,
-                e -> e.inject(new Action.Heal(new HealTarget.Servers(e.servers(target)))),
+                t -> new Action.Heal(new HealTarget.Servers(t.servers(target))),
                 "heal network of %s",
                 target);
     }
@@ -763,7 +754,7 @@ public final class ClusterAction {
         Arguments.requireRange(factor, 1, MAX_COUNT, "factor");
         return of(
                 ActionKind.SLOW_DISK,
-                e -> e.inject(new Action.SlowDisk(e.servers(target), factor, Optional.empty())),
+                t -> new Action.SlowDisk(t.servers(target), factor, Optional.empty()),
                 "slow disk of %s by a factor of %s",
                 target,
                 factor);
@@ -781,7 +772,7 @@ public final class ClusterAction {
         LatencySpec fixed = new LatencySpec.Fixed(Arguments.micros(latency, "latency"));
         return of(
                 ActionKind.SLOW_DISK,
-                e -> e.inject(new Action.SlowDisk(e.servers(target), 100, Optional.of(fixed))),
+                t -> new Action.SlowDisk(t.servers(target), 100, Optional.of(fixed)),
                 "slow disk of %s to %s",
                 target,
                 latency);
@@ -796,8 +787,7 @@ public final class ClusterAction {
      */
     public static ClusterAction fillDisk(Target target) {
         requireNonNull(target, "target");
-        return of(
-                ActionKind.FILL_DISK, e -> e.inject(new Action.FillDisk(e.servers(target))), "fill disk of %s", target);
+        return of(ActionKind.FILL_DISK, t -> new Action.FillDisk(t.servers(target)), "fill disk of %s", target);
     }
 
     /**
@@ -825,7 +815,7 @@ public final class ClusterAction {
         long withinMicros = Arguments.micros(within, "within");
         return of(
                 ActionKind.POWER_OFF,
-                e -> e.inject(new Action.PowerOff(e.servers(target), withinMicros, unsynced, Optional.empty())),
+                t -> new Action.PowerOff(t.servers(target), withinMicros, unsynced, Optional.empty()),
                 "power off %s%s (unsynced writes: %s)",
                 target,
                 withinMicros == 0 ? "" : " within " + Arguments.format(within),
@@ -849,7 +839,7 @@ public final class ClusterAction {
         Optional<Action.CrashTrigger> trigger = Optional.of(new Action.CrashTrigger(point, occurrence));
         return of(
                 ActionKind.POWER_OFF,
-                e -> e.inject(new Action.PowerOff(e.servers(target), 0, unsynced, trigger)),
+                t -> new Action.PowerOff(t.servers(target), 0, unsynced, trigger),
                 "power off %s %s (occurrence %s, unsynced writes: %s)",
                 target,
                 point,
@@ -865,7 +855,7 @@ public final class ClusterAction {
      */
     public static ClusterAction wipe(Target target) {
         requireNonNull(target, "target");
-        return of(ActionKind.WIPE, e -> e.inject(new Action.Wipe(e.servers(target), false)), "wipe %s", target);
+        return of(ActionKind.WIPE, t -> new Action.Wipe(t.servers(target), false), "wipe %s", target);
     }
 
     /**
@@ -876,11 +866,7 @@ public final class ClusterAction {
      */
     public static ClusterAction wipeMeta(Target target) {
         requireNonNull(target, "target");
-        return of(
-                ActionKind.WIPE,
-                e -> e.inject(new Action.Wipe(e.servers(target), true)),
-                "wipe meta group of %s",
-                target);
+        return of(ActionKind.WIPE, t -> new Action.Wipe(t.servers(target), true), "wipe meta group of %s", target);
     }
 
     /**
@@ -902,7 +888,7 @@ public final class ClusterAction {
         }
         return of(
                 ActionKind.FLIP_BITS,
-                e -> e.inject(new Action.FlipBits(e.servers(target), file, bits, region, OptionalLong.empty())),
+                t -> new Action.FlipBits(t.servers(target), file, bits, region, OptionalLong.empty()),
                 "flip %s bits in %s of %s (%s)",
                 bits,
                 file,
@@ -926,8 +912,7 @@ public final class ClusterAction {
         Arguments.requireAtLeast(record, 1, "record");
         return of(
                 ActionKind.FLIP_BITS,
-                e -> e.inject(
-                        new Action.FlipBits(e.servers(target), file, bits, FileRegion.RECORD, OptionalLong.of(record))),
+                t -> new Action.FlipBits(t.servers(target), file, bits, FileRegion.RECORD, OptionalLong.of(record)),
                 "flip %s bits in %s of %s (record %s)",
                 bits,
                 file,
@@ -947,7 +932,7 @@ public final class ClusterAction {
         requireNonNull(file, "file");
         return of(
                 ActionKind.TRUNCATE,
-                e -> e.inject(new Action.Truncate(e.servers(target), file, OptionalLong.empty())),
+                t -> new Action.Truncate(t.servers(target), file, OptionalLong.empty()),
                 "truncate %s of %s",
                 file,
                 target);
@@ -967,7 +952,7 @@ public final class ClusterAction {
         Arguments.requireAtLeast(bytes, 1, "bytes");
         return of(
                 ActionKind.TRUNCATE,
-                e -> e.inject(new Action.Truncate(e.servers(target), file, OptionalLong.of(bytes))),
+                t -> new Action.Truncate(t.servers(target), file, OptionalLong.of(bytes)),
                 "truncate %s of %s by %s bytes",
                 file,
                 target,
@@ -986,7 +971,7 @@ public final class ClusterAction {
         requireNonNull(file, "file");
         return of(
                 ActionKind.TEAR_TAIL,
-                e -> e.inject(new Action.TearTail(e.servers(target), file)),
+                t -> new Action.TearTail(t.servers(target), file),
                 "tear tail of %s of %s",
                 file,
                 target);
@@ -1009,7 +994,7 @@ public final class ClusterAction {
         requireSimulated(file, f -> new Action.StaleChunks(new ServerSelector.All(), f, chunkBytes, probability));
         return of(
                 ActionKind.STALE_CHUNKS,
-                e -> e.inject(new Action.StaleChunks(e.servers(target), file, chunkBytes, probability)),
+                t -> new Action.StaleChunks(t.servers(target), file, chunkBytes, probability),
                 "revert chunks of %s bytes in %s of %s with probability %s",
                 chunkBytes,
                 file,
@@ -1032,7 +1017,7 @@ public final class ClusterAction {
         requireSimulated(file, f -> new Action.MisdirectWrites(new ServerSelector.All(), f, writes));
         return of(
                 ActionKind.MISDIRECT_WRITES,
-                e -> e.inject(new Action.MisdirectWrites(e.servers(target), file, writes)),
+                t -> new Action.MisdirectWrites(t.servers(target), file, writes),
                 "misdirect %s writes to %s of %s",
                 writes,
                 file,
@@ -1054,7 +1039,7 @@ public final class ClusterAction {
         requireSimulated(file, f -> new Action.LoseFsync(new ServerSelector.All(), f, count));
         return of(
                 ActionKind.LOSE_FSYNC,
-                e -> e.inject(new Action.LoseFsync(e.servers(target), file, count)),
+                t -> new Action.LoseFsync(t.servers(target), file, count),
                 "lose %s fsyncs of %s of %s",
                 count,
                 file,
@@ -1080,7 +1065,7 @@ public final class ClusterAction {
         requireSimulated(file, f -> new Action.IoError(new ServerSelector.All(), f, operation, count));
         return of(
                 ActionKind.IO_ERROR,
-                e -> e.inject(new Action.IoError(e.servers(target), file, operation, count)),
+                t -> new Action.IoError(t.servers(target), file, operation, count),
                 "fail %s %s operations on %s of %s",
                 count,
                 operation,
@@ -1091,7 +1076,7 @@ public final class ClusterAction {
     // Operators and clients
 
     /**
-     * Asks the leader of a group to step down. Unlike {@code GroupHandle.stepDown}, it sends the request and does not
+     * Asks the leader of a group to step down. Unlike {@link GroupHandle#stepDown()}, it sends the request and does not
      * wait, so the next action can interfere with the election.
      *
      * @param group the meta group, a stream or a consumer
@@ -1099,11 +1084,7 @@ public final class ClusterAction {
      */
     public static ClusterAction stepDown(GroupTarget group) {
         requireNonNull(group, "group");
-        return of(
-                ActionKind.STEP_DOWN,
-                e -> e.inject(new Action.StepDown(e.group(group))),
-                "step down leader of %s",
-                group);
+        return of(ActionKind.STEP_DOWN, t -> new Action.StepDown(t.group(group)), "step down leader of %s", group);
     }
 
     /**
@@ -1117,7 +1098,7 @@ public final class ClusterAction {
         requireNonNull(stream, "stream");
         requireStream(stream);
         Arguments.requireRange(replicas, 1, ClusterTopology.MAX_REPLICAS, "replicas");
-        return of(ActionKind.SCALE, e -> e.scale(stream, replicas), "scale %s to %s replicas", stream, replicas);
+        return of(ActionKind.SCALE, t -> t.scale(stream, replicas), "scale %s to %s replicas", stream, replicas);
     }
 
     /**
@@ -1133,7 +1114,7 @@ public final class ClusterAction {
         requireStream(stream);
         return of(
                 ActionKind.MOVE,
-                e -> e.move(stream, placement),
+                t -> t.move(stream, placement),
                 "move %s to cluster '%s' with tags %s",
                 stream,
                 placement.cluster(),
@@ -1154,7 +1135,7 @@ public final class ClusterAction {
         requireStream(stream);
         return of(
                 ActionKind.MOVE,
-                e -> e.moveToClusterOf(stream, destination),
+                t -> t.moveToClusterOf(stream, destination),
                 "move %s to the cluster of %s",
                 stream,
                 destination);
@@ -1172,7 +1153,7 @@ public final class ClusterAction {
         requireNonNull(stream, "stream");
         requireNonNull(peer, "peer");
         requireStream(stream);
-        return of(ActionKind.REMOVE_PEER, e -> e.removePeer(stream, peer), "remove peer %s from %s", peer, stream);
+        return of(ActionKind.REMOVE_PEER, t -> t.removePeer(stream, peer), "remove peer %s from %s", peer, stream);
     }
 
     /**
@@ -1184,7 +1165,7 @@ public final class ClusterAction {
      */
     public static ClusterAction removeServer(Target server) {
         requireNonNull(server, "server");
-        return of(ActionKind.REMOVE_SERVER, e -> e.removeServer(server), "remove %s from the meta group", server);
+        return of(ActionKind.REMOVE_SERVER, t -> t.removeServer(server), "remove %s from the meta group", server);
     }
 
     /**
@@ -1197,12 +1178,12 @@ public final class ClusterAction {
      */
     public static ClusterAction addServer(Target cluster, String... tags) {
         requireNonNull(cluster, "cluster");
-        List<String> copy = Arrays.stream(requireNonNull(tags, "tags"))
+        List<String> copy = Arguments.listOf(tags, "tags").stream()
                 .map(tag -> Arguments.requireWord(tag, "tag"))
                 .toList();
         return of(
                 ActionKind.ADD_SERVER,
-                e -> e.addServer(cluster, copy),
+                t -> t.addServer(cluster, copy),
                 "add a server to %s%s",
                 cluster,
                 copy.isEmpty() ? "" : " with tags " + copy);
@@ -1218,7 +1199,7 @@ public final class ClusterAction {
     public static ClusterAction publish(GroupTarget stream) {
         requireNonNull(stream, "stream");
         requireStream(stream);
-        return of(ActionKind.PUBLISH, e -> e.publish(stream), "publish to %s", stream);
+        return of(ActionKind.PUBLISH, t -> t.publish(stream), "publish to %s", stream);
     }
 
     /**
@@ -1246,12 +1227,18 @@ public final class ClusterAction {
         return Optional.ofNullable(duration);
     }
 
-    void applyTo(ActionExecution execution) {
-        effect.accept(execution);
+    Action translate(ActionTranslator translator) throws NotApplicableException {
+        return translation.apply(translator);
+    }
+
+    /** Returns the factory's arguments, with each list replaced by its elements. */
+    Stream<?> arguments() {
+        return arguments.stream()
+                .flatMap(argument -> argument instanceof List<?> list ? list.stream() : Stream.of(argument));
     }
 
     private ClusterAction endingAfter(long micros) {
-        return new ClusterAction(kind, template, arguments, effect, Arguments.duration(micros));
+        return new ClusterAction(kind, template, arguments, translation, Arguments.duration(micros));
     }
 
     private static void requireStream(GroupTarget stream) {

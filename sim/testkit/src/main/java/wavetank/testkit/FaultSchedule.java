@@ -4,14 +4,13 @@ import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.joining;
 
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A sequence of faults and operator actions, each with a delay before it. {@code Cluster.run} performs it. Generate
- * schedules with {@code ClusterArbitraries.faultSchedules()}, or write one:
+ * A sequence of faults and operator actions, each with a delay before it. {@link Cluster#run} performs it. Generate
+ * schedules with {@link ClusterArbitraries#faultSchedules()}, or write one:
  *
  * <pre>{@code
  * GroupTarget orders = GroupTarget.stream("ORDERS");
@@ -70,7 +69,7 @@ public final class FaultSchedule {
      * @return the schedule
      */
     public static FaultSchedule of(ClusterAction... actions) {
-        return of(Arrays.stream(requireNonNull(actions, "actions"))
+        return of(Arguments.listOf(actions, "actions").stream()
                 .map(action -> new Step(Duration.ZERO, action))
                 .toList());
     }

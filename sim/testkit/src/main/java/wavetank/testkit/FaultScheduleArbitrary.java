@@ -203,7 +203,7 @@ public final class FaultScheduleArbitrary implements Arbitrary<FaultSchedule> {
      * @return a copy with these kinds
      */
     public FaultScheduleArbitrary ofKinds(ActionKind... kinds) {
-        List<ActionKind> enabled = listOf(kinds);
+        List<ActionKind> enabled = Arguments.listOf(kinds, "kinds");
         return with(o -> {
             o.kinds.clear();
             o.kinds.addAll(enabled);
@@ -217,7 +217,7 @@ public final class FaultScheduleArbitrary implements Arbitrary<FaultSchedule> {
      * @return a copy with these kinds
      */
     public FaultScheduleArbitrary including(ActionKind... kinds) {
-        List<ActionKind> added = listOf(kinds);
+        List<ActionKind> added = Arguments.listOf(kinds, "kinds");
         return with(o -> o.kinds.addAll(added));
     }
 
@@ -228,7 +228,7 @@ public final class FaultScheduleArbitrary implements Arbitrary<FaultSchedule> {
      * @return a copy without these kinds
      */
     public FaultScheduleArbitrary excluding(ActionKind... kinds) {
-        List<ActionKind> removed = listOf(kinds);
+        List<ActionKind> removed = Arguments.listOf(kinds, "kinds");
         return with(o -> removed.forEach(o.kinds::remove));
     }
 
@@ -271,7 +271,7 @@ public final class FaultScheduleArbitrary implements Arbitrary<FaultSchedule> {
      * @return a copy with these targets
      */
     public FaultScheduleArbitrary targeting(Target... targets) {
-        List<Target> list = List.of(requireNonNull(targets, "targets"));
+        List<Target> list = Arguments.listOf(targets, "targets");
         Arguments.requireAtLeast(list.size(), 1, "the number of targets");
         return with(o -> o.targets = list);
     }
@@ -368,11 +368,5 @@ public final class FaultScheduleArbitrary implements Arbitrary<FaultSchedule> {
         Options copy = options.copy();
         change.accept(copy);
         return new FaultScheduleArbitrary(copy);
-    }
-
-    private static List<ActionKind> listOf(ActionKind[] kinds) {
-        return Arrays.stream(requireNonNull(kinds, "kinds"))
-                .map(kind -> requireNonNull(kind, "kind"))
-                .toList();
     }
 }

@@ -48,7 +48,7 @@ public final class GroupTarget {
     /**
      * Refers to a stream by name.
      *
-     * @param name the name of the stream
+     * @param name the name of the stream, or {@code ACCOUNT/STREAM} if several accounts have a stream of that name
      * @return the reference
      */
     public static GroupTarget stream(String name) {
