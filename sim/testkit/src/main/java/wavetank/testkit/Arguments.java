@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -109,6 +110,15 @@ final class Arguments {
                     + (choices.isEmpty() ? "there are none" : "expected one of " + String.join(", ", choices)));
         }
         return value;
+    }
+
+    /** Returns the distinct names in alphabetical order. Neither the array nor an element may be null. */
+    static List<String> sortedNames(String[] names, String name) {
+        return Arrays.stream(requireNonNull(names, name))
+                .map(element -> requireNonNull(element, "element of " + name))
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     /** Requires a valid name for a new server or cluster. */

@@ -48,7 +48,7 @@ import wavetank.sim.model.HealTarget;
  *
  * <h2>Errors</h2>
  *
- * <p>The Raft and JetStream invariants are checked while time advances. A violation throws an {@link AssertionError} from
+ * <p>The Raft and JetStream invariants are checked while time advances. A violation throws an {@link InvariantViolationError} from
  * the call during which it occurs; see also {@link ClusterBuilder#allow}. After that, the cluster can only be inspected
  * and {@linkplain #toScenario() exported}.
  *
@@ -501,8 +501,7 @@ public final class Cluster {
      */
     public void runUntil(BooleanSupplier condition, Duration limit) {
         if (!tryRunUntil(condition, limit)) {
-            throw new AssertionError(
-                    "the condition did not hold within " + Arguments.format(limit) + " " + driver.position());
+            throw driver.failures().timeout(limit);
         }
     }
 
@@ -526,7 +525,7 @@ public final class Cluster {
      * Finally, it checks the invariants that hold only at rest. It adds no message to any stream, and the test can
      * continue afterwards.
      *
-     * @throws AssertionError if a group elects no leader within about 3 min of virtual time, or a replica does not catch
+     * @throws InvariantViolationError if a group elects no leader within about 3 min of virtual time, or a replica does not catch
      *     up within 150 s after that
      */
     public void healAndSettle() {

@@ -29,6 +29,7 @@ final class ClusterDriver {
     private final RunContext context;
     private final ClusterCatalog catalog;
     private final ListenerDispatcher listeners;
+    private final FailureReport failures;
     private boolean changing;
     private @Nullable AssertionError violationError;
 
@@ -37,6 +38,7 @@ final class ClusterDriver {
         this.context = harness.context();
         this.catalog = new ClusterCatalog(harness);
         this.listeners = new ListenerDispatcher(harness);
+        this.failures = new FailureReport(harness);
     }
 
     ClusterHarness harness() {
@@ -53,6 +55,10 @@ final class ClusterDriver {
 
     ListenerDispatcher listeners() {
         return listeners;
+    }
+
+    FailureReport failures() {
+        return failures;
     }
 
     void setUp() {
@@ -167,7 +173,7 @@ final class ClusterDriver {
     }
 
     private AssertionError fail(Violation violation) {
-        AssertionError error = new AssertionError(violation + " " + position());
+        AssertionError error = failures.violation(violation);
         violationError = error;
         return error;
     }

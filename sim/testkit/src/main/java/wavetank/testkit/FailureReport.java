@@ -3,12 +3,14 @@ package wavetank.testkit;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Optional;
 import wavetank.sim.check.Invariant;
 import wavetank.sim.check.Severity;
 import wavetank.sim.check.Violation;
 import wavetank.sim.harness.ClusterHarness;
 import wavetank.sim.harness.invariant.ConvergenceStatus;
+import wavetank.sim.harness.invariant.MessageAudit;
 import wavetank.sim.model.GroupRef;
 import wavetank.sim.model.text.DurationFormat;
 import wavetank.sim.model.text.Numbers;
@@ -151,6 +153,53 @@ final class FailureReport {
 
     // ---- parts of summaries
 
+    /** Returns the end of a sentence that says how many messages of the streams are lost, with a line for each stream. */
+    String describeLoss(List<MessageAudit.StreamAudit> streams) {
+        MessageAudit audit = new MessageAudit(streams);
+        if (audit.lost() == 0) {
+            long expected = streams.stream()
+                    .mapToLong(MessageAudit.StreamAudit::expected)
+                    .sum();
+            return "none is lost among " + count(expected, "acknowledged message")
+                    + (audit.unavailable() == 0
+                            ? "."
+                            : " (" + Numbers.formatGrouped(audit.unavailable()) + " unavailable).");
+        }
+        return count(audit.lost(), "acknowledged message") + (audit.lost() == 1 ? " is" : " are") + " lost:"
+                + lines(streams.stream()
+                        .filter(stream -> !stream.lost().isEmpty())
+                        .map(this::describeLoss)
+                        .toList());
+    }
+
+    private String describeLoss(MessageAudit.StreamAudit stream) {
+        LongSummaryStatistics ackTimes = stream.lost().stream()
+                .mapToLong(message -> harness.context().toRunTime(message.ackedAt()))
+                .summaryStatistics();
+        String first = ackTimes.getMin() < 0 ? "the setup" : DurationFormat.formatMillis(ackTimes.getMin());
+        String last = ackTimes.getMax() < 0 ? "the setup" : DurationFormat.formatMillis(ackTimes.getMax());
+        return groupOf(stream).text() + ": "
+                + Numbers.formatGrouped(stream.lost().size()) + " of "
+                + Numbers.formatGrouped(stream.expected()) + " (" + stream.cause() + ")\n    "
+                + sequences(stream.lost().stream()
+                        .map(MessageAudit.LostMessage::seq)
+                        .toList())
+                + ", acknowledged " + (first.equals(last) ? "at " + first : "between " + first + " and " + last);
+    }
+
+    /** Returns the end of a sentence that says how many messages of the streams are unavailable. */
+    String describeUnavailability(List<MessageAudit.StreamAudit> streams) {
+        return count(new MessageAudit(streams).unavailable(), "acknowledged message")
+                + " cannot be read until a leader can commit:"
+                + lines(streams.stream()
+                        .map(stream -> groupOf(stream).text() + ": " + Numbers.formatGrouped(stream.unavailable()))
+                        .toList());
+    }
+
+    GroupRef groupOf(MessageAudit.StreamAudit stream) {
+        return new GroupRef.Stream(harness.inspector().reference(stream.account(), stream.stream()));
+    }
+
     /** Returns the groups with problems: first the streams and consumers, then the meta group. */
     static List<GroupRef> groupsOf(List<ConvergenceStatus.Problem> problems) {
         List<GroupRef> groups = new ArrayList<>(problems.stream()
@@ -182,6 +231,16 @@ final class FailureReport {
     /** Formats a number with a noun that has a regular plural, such as {@code 1,200 messages}. */
     static String count(long number, String noun) {
         return Numbers.formatGrouped(number) + " " + noun + (number == 1 ? "" : "s");
+    }
+
+    /** Formats a range of numbers with a noun. A {@code max} of {@link Long#MAX_VALUE} means no upper bound. */
+    static String countBetween(long min, long max, String noun) {
+        if (min == max) {
+            return count(min, noun);
+        }
+        return max == Long.MAX_VALUE
+                ? "at least " + count(min, noun)
+                : "between " + Numbers.formatGrouped(min) + " and " + count(max, noun);
     }
 
     /** Formats an inclusive range of sequences. */

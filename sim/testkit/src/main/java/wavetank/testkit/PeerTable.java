@@ -202,7 +202,7 @@ final class PeerTable {
     }
 
     /** Appends indented rows with left-aligned columns. */
-    static void appendAligned(StringBuilder out, List<List<String>> rows) {
+    private static void appendAligned(StringBuilder out, List<List<String>> rows) {
         int[] widths = new int[rows.stream().mapToInt(List::size).max().orElse(0)];
         for (List<String> row : rows) {
             for (int column = 0; column < row.size(); column++) {

@@ -75,6 +75,13 @@ public final class MessageLedger implements ClusterObserver {
         return new MessageAudit(streams);
     }
 
+    /** Examines one stream as it is now. This does not affect the simulation. */
+    public MessageAudit.StreamAudit audit(String account, String stream) {
+        SortedMap<String, AcknowledgedMessages> byStream = accounts.get(account);
+        AcknowledgedMessages messages = byStream == null ? null : byStream.get(stream);
+        return audit(account, stream, messages == null ? new AcknowledgedMessages() : messages);
+    }
+
     private MessageAudit.StreamAudit audit(String account, String stream, AcknowledgedMessages messages) {
         StreamCopies copies = new StreamCopies(context, account, stream);
         List<MessageAudit.LostMessage> lost = new ArrayList<>();
