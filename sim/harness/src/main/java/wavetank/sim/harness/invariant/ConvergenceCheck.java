@@ -69,7 +69,8 @@ public final class ConvergenceCheck {
 
     /**
      * Like {@link #run}, for a run that continues or is inspected afterwards. It also waits until the clients are idle,
-     * every stream move has completed, and every replica has applied all that its leader has committed.
+     * all servers are connected, every stream move has completed, and every replica has applied all that its leader has
+     * committed.
      */
     public void runAndDrain(BooleanSupplier areClientsIdle) {
         List<SimServer> down = undoFaults();
@@ -91,7 +92,23 @@ public final class ConvergenceCheck {
                 .filter(group -> !isDrained(group, down))
                 .findFirst()
                 .orElse(null);
-        return undrainedGroup == null;
+        return undrainedGroup == null && areServersConnected(down);
+    }
+
+    /** Returns whether traffic flows on all links. After a partition, it resumes only at the next retransmission. */
+    private boolean areServersConnected(List<SimServer> down) {
+        List<SimServer> servers = context.cluster().servers();
+        for (SimServer server : servers) {
+            for (SimServer peer : servers) {
+                if (server != peer
+                        && !down.contains(server)
+                        && !down.contains(peer)
+                        && !context.inspector().canCommunicate(server, peer)) {
+                    return false;
+                }
+            }
+        }
+        return true;
     }
 
     private boolean isDrained(GroupRef group, List<SimServer> down) {
