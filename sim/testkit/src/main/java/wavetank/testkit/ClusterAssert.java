@@ -133,7 +133,7 @@ public class ClusterAssert extends AbstractAssert<ClusterAssert, Cluster> {
         if (!problems.isEmpty()) {
             throw report(
                     "Expected the cluster to have converged, but it has not:" + FailureReport.details(problems),
-                    FailureReport.groupsOf(problems));
+                    actual.driver().failures().groupsOf(problems));
         }
         return this;
     }

@@ -2,6 +2,7 @@ package wavetank.testkit;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Optional;
@@ -91,11 +92,19 @@ final class FailureReport {
         if (groups.isEmpty() || groups.get(0) instanceof GroupRef.Meta) {
             groups.addAll(harness.inspector().allGroups());
         }
-        return new InvariantViolationError(describe(summary.toString(), groups), invariant, isAnomaly);
+        return new InvariantViolationError(
+                describe(summary.toString(), groups, harness.context().toRunTime(violation.at())),
+                invariant,
+                isAnomaly);
     }
 
     /** Returns the complete message for a failure that affects the given groups, most important first. */
     String describe(String summary, List<GroupRef> affected) {
+        return describe(summary, affected, harness.context().time());
+    }
+
+    /** Lists only the events up to {@code failedAt} (µs), because a call such as a settle continues after an anomaly. */
+    private String describe(String summary, List<GroupRef> affected, long failedAt) {
         List<GroupRef> groups = affected.stream().distinct().toList();
         List<GroupRef> shown = groups.subList(0, Math.min(MAX_GROUPS, groups.size()));
         StringBuilder out = new StringBuilder(summary);
@@ -115,16 +124,17 @@ final class FailureReport {
         if (!faults.isEmpty()) {
             out.append("\nActive faults:").append(lines(faults)).append('\n');
         }
-        appendEvents(out, shown);
+        appendEvents(out, shown, failedAt);
         return out.append('\n').append(EXPORT_HINT).toString();
     }
 
-    private void appendEvents(StringBuilder out, List<GroupRef> groups) {
+    private void appendEvents(StringBuilder out, List<GroupRef> groups, long until) {
         List<String> otherPrefixes = harness.inspector().allGroups().stream()
                 .filter(group -> !groups.contains(group) && !isStreamOfAny(group, groups))
                 .map(group -> group.text() + ": ")
                 .toList();
         List<EventHistory.Event> relevant = history.events().stream()
+                .filter(event -> event.time() <= until)
                 .filter(event -> event.isAction() || otherPrefixes.stream().noneMatch(event.text()::startsWith))
                 .toList();
         List<EventHistory.Event> last = relevant.subList(Math.max(0, relevant.size() - MAX_EVENTS), relevant.size());
@@ -200,16 +210,15 @@ final class FailureReport {
         return new GroupRef.Stream(harness.inspector().reference(stream.account(), stream.stream()));
     }
 
-    /** Returns the groups with problems: first the streams and consumers, then the meta group. */
-    static List<GroupRef> groupsOf(List<ConvergenceStatus.Problem> problems) {
-        List<GroupRef> groups = new ArrayList<>(problems.stream()
+    /** Returns the groups with problems, those without a leader first and otherwise the meta group last. */
+    List<GroupRef> groupsOf(List<ConvergenceStatus.Problem> problems) {
+        return problems.stream()
                 .map(ConvergenceStatus.Problem::group)
                 .distinct()
-                .toList());
-        if (groups.remove(new GroupRef.Meta())) {
-            groups.add(new GroupRef.Meta());
-        }
-        return groups;
+                .sorted(Comparator.comparing((GroupRef group) ->
+                                harness.inspector().committingLeader(group).isPresent())
+                        .thenComparing(GroupRef.Meta.class::isInstance))
+                .toList();
     }
 
     static String details(List<ConvergenceStatus.Problem> problems) {

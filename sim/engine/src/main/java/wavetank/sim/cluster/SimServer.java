@@ -223,7 +223,8 @@ public final class SimServer extends Host {
         List<String> groups = storedGroupNames(false);
         reportLoss(groups, StorageLoss.WIPED);
         // Unreplicated streams and consumers have files but no Raft storage.
-        reportLoss(disk.groups().stream().filter(group -> !groups.contains(group)).toList(), StorageLoss.WIPED);
+        reportLoss(
+                disk.groups().stream().filter(group -> !groups.contains(group)).toList(), StorageLoss.WIPED);
         groups.forEach(group -> runtime.observer().onStorageDeleted(group, index()));
         disk.wipe();
         runtime.allGroups().forEach(group -> runtime.setStorage(group, index(), null));
