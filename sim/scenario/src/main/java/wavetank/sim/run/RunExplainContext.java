@@ -60,7 +60,9 @@ final class RunExplainContext implements ExplainContext.Fork {
 
     @Override
     public List<StreamAssignment> streams() {
-        return context.inspector().streams();
+        return context.inspector().streams().stream()
+                .filter(stream -> stream.account().equals(account(stream.name())))
+                .toList();
     }
 
     @Override

@@ -59,12 +59,18 @@ public final class PublishWorkload implements WorkloadDriver {
             return startedAt + spec.rate().dueMicros(publishedCount * publishers.size() + number);
         }
 
-        void publishNext() {
-            if (!running) {
-                return;
-            }
+        void scheduleNext() {
+            int scheduledStart = startCount;
+            context.cluster().loop().at(nextDueAt(), () -> {
+                if (running && scheduledStart == startCount) {
+                    publishNext();
+                }
+            });
+        }
+
+        private void publishNext() {
             new PendingPublish(this, (number + 1) + "-" + ++publishedCount).send();
-            context.cluster().loop().at(nextDueAt(), this::publishNext);
+            scheduleNext();
         }
     }
 
@@ -167,7 +173,10 @@ public final class PublishWorkload implements WorkloadDriver {
     private final List<Publisher> publishers = new ArrayList<>();
     private final LongList latencies = new LongArrayList();
     private boolean running;
-    private boolean everStarted;
+
+    /** Number of starts so far. A timer from before the latest start is ignored. */
+    private int startCount;
+
     private long startedAt;
     private long inFlightCount;
     private long errorCount;
@@ -191,11 +200,11 @@ public final class PublishWorkload implements WorkloadDriver {
             return;
         }
         running = true;
-        everStarted = true;
+        startCount++;
         startedAt = context.cluster().now() - publishers.get(0).elapsedScheduleMicros();
         for (Publisher publisher : publishers) {
             publisher.connection.open();
-            context.cluster().loop().at(publisher.nextDueAt(), publisher::publishNext);
+            publisher.scheduleNext();
         }
     }
 
@@ -207,7 +216,7 @@ public final class PublishWorkload implements WorkloadDriver {
 
     @Override
     public boolean isDone() {
-        return everStarted && !running && inFlightCount == 0;
+        return startCount > 0 && !running && inFlightCount == 0;
     }
 
     boolean isIdle() {
