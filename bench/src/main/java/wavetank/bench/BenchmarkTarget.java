@@ -60,6 +60,9 @@ record BenchmarkTarget(
     /** The minimum number of {@code nats} CLI report rows rendered per second. */
     private static final double REPORT_ROWS_PER_SECOND = 20_000;
 
+    /** The minimum number of tries per second of a short property test, with all invariant checks enabled. */
+    private static final double PROPERTY_TRIES_PER_SECOND = 1_140;
+
     private static final double UNLIMITED = Double.POSITIVE_INFINITY;
     private static final double MILLION = 1e6;
 
@@ -251,6 +254,14 @@ record BenchmarkTarget(
     }
 
     private static void addJetStreamTargets(List<BenchmarkTarget> targets) {
+        targets.add(new BenchmarkTarget(
+                "property tries, failover on 5 servers",
+                BenchmarkRef.of("PropertyTryBench.failover"),
+                null,
+                1,
+                PROPERTY_TRIES_PER_SECOND,
+                0,
+                UNLIMITED));
         for (int servers : new int[] {9, 100}) {
             targets.add(withoutTarget(
                     "placements among " + servers + " servers",

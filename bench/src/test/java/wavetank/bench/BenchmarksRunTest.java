@@ -34,6 +34,7 @@ class BenchmarksRunTest {
     private static final int META_ENTRY = 2;
     private static final int SERVER_REMOVAL = 1;
     private static final int DELIVERY = 1;
+    private static final int PROPERTY_TRY = 1;
     private static final int WAVETANK = ELECTION
             + LEADER_LOSS
             + REPLICATION
@@ -51,7 +52,8 @@ class BenchmarksRunTest {
             + META_STATE
             + META_ENTRY
             + SERVER_REMOVAL
-            + DELIVERY;
+            + DELIVERY
+            + PROPERTY_TRY;
     private static final int MICRO_RAFT = 2 * 3 + 2 * 2 + 3;
 
     @Test

@@ -1,10 +1,8 @@
 package wavetank.bench.jetstream;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
-import static wavetank.core.kernel.Micros.SECOND;
 
-import java.util.ArrayList;
-import java.util.List;
+import java.time.Duration;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Level;
@@ -13,11 +11,10 @@ import org.openjdk.jmh.annotations.OutputTimeUnit;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Setup;
 import wavetank.bench.support.BenchmarkDefaults;
-import wavetank.core.api.common.Headers;
 import wavetank.core.api.common.Payload;
-import wavetank.core.api.consumer.Delivery;
-import wavetank.sim.cluster.client.ResponseListener;
-import wavetank.sim.cluster.client.SimClient;
+import wavetank.core.api.consumer.ConsumerConfig;
+import wavetank.core.api.stream.StreamConfig;
+import wavetank.testkit.Cluster;
 
 /**
  * Measures pulling and acknowledging a batch of messages through an R3 consumer. The score is wall time, because the
@@ -31,65 +28,40 @@ public class DeliveryBench extends BenchmarkDefaults {
     @Param({"100", "1000"})
     public int messages = 100;
 
-    private BenchCluster cluster = new BenchCluster(3);
-    private SimClient client = cluster.connectClient("APP");
+    private Cluster cluster = createCluster();
+    private PipelinedClient client = new PipelinedClient(cluster);
 
     @Setup
     public void setUp() {
-        cluster = new BenchCluster(3);
-        client = cluster.connectClient("APP");
-        cluster.request(
-                client,
-                "$JS.API.STREAM.CREATE.ORDERS",
-                "{\"name\":\"ORDERS\",\"subjects\":[\"orders\"],\"num_replicas\":3,\"max_msgs\":10000,"
-                        + "\"retention\":\"limits\",\"storage\":\"file\",\"discard\":\"old\"}");
-        cluster.request(
-                client,
-                "$JS.API.CONSUMER.CREATE.ORDERS.NEW",
-                "{\"stream_name\":\"ORDERS\",\"config\":{\"durable_name\":\"NEW\",\"name\":\"NEW\","
-                        + "\"ack_policy\":\"explicit\",\"max_ack_pending\":10000}}");
-        cluster.advance(10 * SECOND);
+        cluster = createCluster();
+        cluster.addStream(StreamConfig.builder("ORDERS", "orders")
+                        .numReplicas(3)
+                        .maxMsgs(10_000)
+                        .build())
+                .addConsumer(ConsumerConfig.builder("NEW").maxAckPending(10_000).build());
+        cluster.runFor(Duration.ofSeconds(10));
+        client = new PipelinedClient(cluster);
+    }
+
+    private static Cluster createCluster() {
+        return Cluster.builder().servers(3).checkInvariants(false).build();
     }
 
     @Setup(Level.Invocation)
     public void publish() {
-        List<Long> requests = new ArrayList<>();
-        long expected = cluster.responseCount() + messages;
         for (int i = 0; i < messages; i++) {
-            requests.add(cluster.sendRequest(client, "orders", "hello"));
+            client.send("orders", Payload.of("hello"));
         }
-        cluster.awaitResponses(expected);
-        requests.forEach(client::cancelRequest);
-        cluster.advance(SECOND); // let the periodic fsync run, so that unsynced data does not accumulate
+        client.awaitResponses(messages);
+        cluster.runFor(Duration.ofSeconds(1)); // let the periodic fsync run, so that unsynced data does not accumulate
     }
 
     @Benchmark
     public long pullAndAcknowledge() {
-        List<Long> requests = new ArrayList<>();
-        long expected = cluster.responseCount() + messages;
-        ResponseListener pullListener = new ResponseListener() {
-            @Override
-            public void onResponse(Headers headers, Payload payload) {
-                throw new IllegalStateException(payload.text());
-            }
-
-            @Override
-            public void onNoResponders() {
-                throw new IllegalStateException("no responders for the pull request");
-            }
-
-            @Override
-            public void onDelivery(Delivery delivery) {
-                requests.add(cluster.sendRequest(client, delivery.reply(), "+ACK"));
-            }
-        };
-        requests.add(client.request(
+        client.send(
                 "$JS.API.CONSUMER.MSG.NEXT.ORDERS.NEW",
-                Headers.NONE,
-                Payload.of("{\"batch\":" + messages + ",\"expires\":60000000000}"),
-                pullListener));
-        cluster.awaitResponses(expected);
-        requests.forEach(client::cancelRequest);
-        return cluster.simCluster().digest();
+                Payload.of("{\"batch\":" + messages + ",\"expires\":60000000000}"));
+        client.awaitResponses(messages);
+        return cluster.digest();
     }
 }

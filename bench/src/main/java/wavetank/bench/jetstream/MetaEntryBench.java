@@ -4,7 +4,10 @@ import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Setup;
 import wavetank.bench.support.BenchmarkDefaults;
-import wavetank.sim.cluster.client.SimClient;
+import wavetank.core.api.ApiRequest;
+import wavetank.core.api.stream.StreamConfig;
+import wavetank.sim.json.RequestWriter;
+import wavetank.testkit.Cluster;
 
 /**
  * Measures meta group entries end to end, from the API request to its response, by creating streams in a new cluster or
@@ -21,37 +24,44 @@ public class MetaEntryBench extends BenchmarkDefaults {
     @Param({"1000", "10000"})
     public int assignments = 1_000;
 
-    private BenchCluster cluster = new BenchCluster(SERVERS);
-    private SimClient client = cluster.connectClient("APP");
+    private Cluster cluster = createCluster();
+    private PipelinedClient client = new PipelinedClient(cluster);
     private long updates;
 
     @Setup
     public void setUp() {
-        cluster = new BenchCluster(SERVERS);
-        client = cluster.connectClient("APP");
+        cluster = createCluster();
         for (int i = 0; i < assignments; i++) {
-            request("CREATE", i, "");
+            cluster.addStream(config(i, ""));
         }
+        client = new PipelinedClient(cluster);
     }
 
-    private void request(String verb, int stream, String description) {
-        cluster.request(
-                client,
-                "$JS.API.STREAM." + verb + ".S" + stream,
-                "{\"name\":\"S" + stream + "\",\"description\":\"" + description + "\",\"subjects\":[\"s" + stream
-                        + "\"],\"num_replicas\":1,\"retention\":\"limits\",\"storage\":\"file\",\"discard\":\"old\"}");
+    private static Cluster createCluster() {
+        return Cluster.builder().servers(SERVERS).checkInvariants(false).build();
+    }
+
+    private static StreamConfig config(int stream, String description) {
+        return StreamConfig.builder("S" + stream, "s" + stream)
+                .description(description)
+                .numReplicas(1)
+                .build();
     }
 
     @Benchmark
     public long createStreams() {
         setUp();
-        return cluster.responseCount();
+        return cluster.digest();
     }
 
     @Benchmark
     public long updateStream() {
         updates++;
-        request("UPDATE", (int) (updates * STRIDE % assignments), "edit " + updates);
+        StreamConfig config = config((int) (updates * STRIDE % assignments), "edit " + updates);
+        client.send(
+                "$JS.API.STREAM.UPDATE." + config.name(),
+                RequestWriter.write(new ApiRequest.StreamUpdate(config, false)));
+        client.awaitResponses(1);
         return updates;
     }
 }

@@ -1,21 +1,14 @@
 package wavetank.bench.jetstream;
 
-import static wavetank.core.kernel.Micros.MINUTE;
-import static wavetank.core.kernel.Micros.SECOND;
-
-import java.util.stream.IntStream;
+import java.time.Duration;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.OperationsPerInvocation;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Setup;
 import wavetank.bench.support.BenchmarkDefaults;
-import wavetank.bench.support.RaftSimulations;
-import wavetank.core.api.common.Headers;
 import wavetank.core.api.common.Payload;
-import wavetank.sim.cluster.ClusterSpec;
-import wavetank.sim.cluster.SimCluster;
-import wavetank.sim.cluster.client.ResponseListener;
-import wavetank.sim.cluster.client.SimClient;
+import wavetank.core.api.stream.StreamConfig;
+import wavetank.testkit.Cluster;
 
 /**
  * Measures one JetStream publish end to end in a five-server cluster: from the client to the stream leader, through
@@ -27,7 +20,6 @@ public class PublishBench extends BenchmarkDefaults {
     private static final int SERVERS = 5;
     private static final int BATCH = 64;
     private static final int DISTINCT_PAYLOADS = 256;
-    private static final String CREATE_SUBJECT = "$JS.API.STREAM.CREATE.ORDERS";
 
     @Param({"1", "3", "5"})
     public int replicas = 1;
@@ -36,28 +28,9 @@ public class PublishBench extends BenchmarkDefaults {
     @Param("128")
     public int payload = 128;
 
-    /** Counts PubAcks and fails on any other outcome. */
-    private static final class AckCounter implements ResponseListener {
-        long count;
-
-        @Override
-        public void onResponse(Headers headers, Payload response) {
-            if (response.size() == 0) {
-                throw new IllegalStateException("expected a PubAck but got an empty response");
-            }
-            count++;
-        }
-
-        @Override
-        public void onNoResponders() {
-            throw new IllegalStateException("no responders for the publish");
-        }
-    }
-
-    private final AckCounter acks = new AckCounter();
     private final Payload[] payloads = new Payload[DISTINCT_PAYLOADS];
-    private SimCluster cluster = createCluster();
-    private SimClient client = connect();
+    private Cluster cluster = createCluster();
+    private PipelinedClient client = new PipelinedClient(cluster);
     private int next;
 
     @Setup
@@ -66,27 +39,16 @@ public class PublishBench extends BenchmarkDefaults {
             payloads[i] = Payload.sized("message " + i, payload);
         }
         cluster = createCluster();
-        client = connect();
-        String config = "{\"name\":\"ORDERS\",\"subjects\":[\"orders.>\"],\"num_replicas\":" + replicas
-                + ",\"max_msgs\":10000,\"retention\":\"limits\",\"storage\":\"file\",\"discard\":\"old\"}";
-        send(CREATE_SUBJECT, Payload.of(config));
-        awaitAcks(acks.count + 1);
-        cluster.loop().runUntil(cluster.now() + 10 * SECOND);
+        cluster.addStream(StreamConfig.builder("ORDERS", "orders.>")
+                .numReplicas(replicas)
+                .maxMsgs(10_000)
+                .build());
+        cluster.runFor(Duration.ofSeconds(10));
+        client = new PipelinedClient(cluster);
     }
 
-    private static SimCluster createCluster() {
-        SimCluster cluster = new SimCluster(ClusterSpec.of(
-                RaftSimulations.SEED,
-                IntStream.rangeClosed(1, SERVERS)
-                        .mapToObj(i -> ClusterSpec.server("n" + i + "-c1", "C1"))
-                        .toList()));
-        cluster.startAll();
-        cluster.loop().runUntil(15 * SECOND);
-        return cluster;
-    }
-
-    private SimClient connect() {
-        return cluster.connect(cluster.servers().get(0), "APP", "app");
+    private static Cluster createCluster() {
+        return Cluster.builder().servers(SERVERS).checkInvariants(false).build();
     }
 
     /** Keeps one message in flight at a time. */
@@ -103,26 +65,10 @@ public class PublishBench extends BenchmarkDefaults {
     }
 
     private long publish(int messages) {
-        long acksBefore = acks.count;
-        long firstRequestId = 0;
         for (int i = 0; i < messages; i++) {
-            long requestId = send("orders.new", payloads[next++ & (DISTINCT_PAYLOADS - 1)]);
-            firstRequestId = i == 0 ? requestId : firstRequestId;
+            client.send("orders.new", payloads[next++ & (DISTINCT_PAYLOADS - 1)]);
         }
-        awaitAcks(acksBefore + messages);
-        for (int i = 0; i < messages; i++) {
-            client.cancelRequest(firstRequestId + i);
-        }
+        client.awaitResponses(messages);
         return cluster.digest();
-    }
-
-    private long send(String subject, Payload payload) {
-        return client.request(subject, Headers.NONE, payload, acks);
-    }
-
-    private void awaitAcks(long count) {
-        if (!cluster.loop().runUntil(cluster.now() + MINUTE, () -> acks.count >= count)) {
-            throw new IllegalStateException("timed out waiting for " + count + " acknowledgements");
-        }
     }
 }

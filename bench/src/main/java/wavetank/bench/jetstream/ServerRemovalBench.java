@@ -1,8 +1,10 @@
 package wavetank.bench.jetstream;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
-import static wavetank.core.kernel.Micros.SECOND;
 
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -12,13 +14,10 @@ import org.openjdk.jmh.annotations.OutputTimeUnit;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Setup;
 import wavetank.bench.support.BenchmarkDefaults;
-import wavetank.core.meta.MetaState;
-import wavetank.core.raft.RaftView;
-import wavetank.core.server.ServerInspector;
-import wavetank.core.stream.StreamNode;
-import wavetank.sim.cluster.ClusterSpec;
-import wavetank.sim.cluster.SimServer;
-import wavetank.sim.cluster.client.SimClient;
+import wavetank.testkit.Cluster;
+import wavetank.testkit.PeerStatus;
+import wavetank.testkit.ServerDescription;
+import wavetank.testkit.StreamHandle;
 
 /**
  * Measures the time from removing one of six servers until each of its R3 streams has a replacement replica and a
@@ -32,103 +31,72 @@ import wavetank.sim.cluster.client.SimClient;
 public class ServerRemovalBench extends BenchmarkDefaults {
     private static final int INITIAL_SERVERS = 5;
     private static final int REPLICAS = 3;
+    private static final Duration JOIN_TIME = Duration.ofSeconds(15);
+    private static final int MAX_MOVE_SECONDS = 600;
 
     /** The number of stream replicas on each of the five initial servers. The sixth server starts without streams. */
     @Param({"100", "1000"})
     public int streamsPerServer = 100;
 
-    private BenchCluster cluster = new BenchCluster(INITIAL_SERVERS);
-    private @Nullable SimServer removedServer;
+    private Cluster cluster = createCluster();
+    private List<StreamHandle> streams = List.of();
+    private @Nullable String removedServer;
 
     @Setup
     public void setUp() {
-        cluster = new BenchCluster(INITIAL_SERVERS);
-        SimClient client = cluster.connectClient("APP");
-        int streams = streamsPerServer * INITIAL_SERVERS / REPLICAS;
-        for (int i = 0; i < streams; i++) {
-            cluster.request(
-                    client,
-                    "$JS.API.STREAM.CREATE.S" + i,
-                    "{\"name\":\"S" + i + "\",\"subjects\":[\"s" + i + "\"],\"num_replicas\":3,"
-                            + "\"retention\":\"limits\",\"storage\":\"file\",\"discard\":\"old\"}");
+        cluster = createCluster();
+        for (int i = 0; i < streamsPerServer * INITIAL_SERVERS / REPLICAS; i++) {
+            cluster.addStream("S" + i, REPLICAS, "s" + i);
         }
+        streams = cluster.streams();
         removedServer = null;
-        cluster.simCluster().add(ClusterSpec.server("n6", "C1"));
-        cluster.advance(15 * SECOND);
+        cluster.addServer("n6");
+        cluster.runFor(JOIN_TIME);
+    }
+
+    private static Cluster createCluster() {
+        return Cluster.builder().servers(INITIAL_SERVERS).checkInvariants(false).build();
     }
 
     /** Restarts the last removed server with an empty disk. */
     @Setup(Level.Invocation)
     public void restartRemovedServer() {
-        SimServer server = removedServer;
+        String server = removedServer;
         if (server != null) {
-            cluster.simCluster().exitNow(server);
-            cluster.simCluster().wipe(server);
-            cluster.simCluster().start(server);
-            cluster.advance(15 * SECOND);
+            cluster.kill(server);
+            cluster.wipe(server);
+            cluster.start(server);
+            cluster.runFor(JOIN_TIME);
         }
     }
 
     @Benchmark
     public long serverRemoved() {
-        SimServer serverToRemove = mostLoadedServer();
-        int streamsToMove = assignments().streamCountOn(serverToRemove.index());
-        removedServer = serverToRemove;
-        cluster.request(
-                cluster.connectClient("$SYS"), "$JS.API.SERVER.REMOVE", "{\"peer\":\"" + serverToRemove.name() + "\"}");
-        while (!allStreamsMovedOff(serverToRemove)) {
-            cluster.advance(SECOND);
-        }
-        return streamsToMove;
-    }
-
-    private ServerInspector metaLeader() {
-        for (SimServer server : cluster.simCluster().servers()) {
-            ServerInspector inspector = server.inspectorOrNull();
-            if (inspector != null && inspector.isMetaLeader()) {
-                return inspector;
+        ServerDescription server = mostLoadedFollower();
+        removedServer = server.name();
+        cluster.removeServer(server.name());
+        // Polls once per second, because checking every stream after every event would dominate the score.
+        for (int seconds = 0; !streams.stream().allMatch(stream -> hasMovedOff(stream, server.name())); seconds++) {
+            if (seconds == MAX_MOVE_SECONDS) {
+                throw new IllegalStateException("the streams did not move off " + server.name() + " in " + cluster);
             }
+            cluster.runFor(Duration.ofSeconds(1));
         }
-        throw new IllegalStateException("no meta leader");
+        return server.replicas();
     }
 
-    private MetaState assignments() {
-        return metaLeader().assignments();
+    /** Returns the server with the most streams, other than the meta leader. */
+    private ServerDescription mostLoadedFollower() {
+        return cluster.meta().followers().stream()
+                .map(cluster::server)
+                .max(Comparator.comparingInt(ServerDescription::replicas))
+                .orElseThrow();
     }
 
-    /** Returns the server with the most streams, excluding the client's server and the meta leader. */
-    private SimServer mostLoadedServer() {
-        SimServer mostLoaded = null;
-        for (SimServer server : cluster.simCluster().servers()) {
-            ServerInspector inspector = server.inspectorOrNull();
-            boolean excluded = server.index() == 0 || inspector == null || inspector.isMetaLeader();
-            boolean moreLoaded = mostLoaded == null
-                    || assignments().streamCountOn(server.index())
-                            > assignments().streamCountOn(mostLoaded.index());
-            if (!excluded && moreLoaded) {
-                mostLoaded = server;
-            }
-        }
-        if (mostLoaded == null) {
-            throw new IllegalStateException("no server can be removed");
-        }
-        return mostLoaded;
-    }
-
-    private boolean allStreamsMovedOff(SimServer serverToRemove) {
-        MetaState state = assignments();
-        boolean allMoved = state.streamCountOn(serverToRemove.index()) == 0;
-        for (SimServer server : cluster.simCluster().servers()) {
-            ServerInspector inspector = server.inspectorOrNull();
-            if (server != serverToRemove && inspector != null) {
-                allMoved &= inspector.streams().size() == state.streamCountOn(server.index())
-                        && inspector.streams().stream().allMatch(ServerRemovalBench::isCaughtUpAndHasLeader);
-            }
-        }
-        return allMoved;
-    }
-
-    private static boolean isCaughtUpAndHasLeader(StreamNode stream) {
-        return !stream.isCatchingUp() && stream.member().view().leader() != RaftView.NO_PEER;
+    private static boolean hasMovedOff(StreamHandle stream, String server) {
+        List<PeerStatus> peers = stream.status().peers();
+        return peers.size() == REPLICAS
+                && peers.stream()
+                        .allMatch(peer -> peer.current() && !peer.server().equals(server));
     }
 }
