@@ -14,6 +14,7 @@ import org.openjdk.jmh.annotations.OutputTimeUnit;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Setup;
 import wavetank.bench.support.BenchmarkDefaults;
+import wavetank.sim.cluster.ClusterObserver;
 import wavetank.testkit.Cluster;
 import wavetank.testkit.PeerStatus;
 import wavetank.testkit.ServerDescription;
@@ -55,7 +56,13 @@ public class ServerRemovalBench extends BenchmarkDefaults {
     }
 
     private static Cluster createCluster() {
-        return Cluster.builder().servers(INITIAL_SERVERS).checkInvariants(false).build();
+        Cluster cluster = Cluster.builder()
+                .servers(INITIAL_SERVERS)
+                .checkInvariants(false)
+                .build();
+        // Excludes the event log, which checks every new replica after every event until it has caught up.
+        cluster.harness().cluster().setObserver(ClusterObserver.NONE);
+        return cluster;
     }
 
     /** Restarts the last removed server with an empty disk. */

@@ -117,8 +117,13 @@ public final class MetaState {
     /** Encoded snapshot size, maintained incrementally. */
     private int snapshotBytes;
 
+    private long streamVersion;
+    private @Nullable StreamAssignment lastAssigned;
+
     /** Adds or replaces a stream, keeping its consumers. */
     public void put(StreamAssignment assignment) {
+        streamVersion++;
+        lastAssigned = assignment;
         AccountStreams streams = accounts.computeIfAbsent(assignment.account(), a -> new AccountStreams());
         StreamEntry entry = streams.byName.get(assignment.name());
         if (entry == null) {
@@ -131,6 +136,25 @@ public final class MetaState {
             streams.reassign(entry, assignment);
         }
         setCountedPeers(entry, assignment.group().peerSet(), assignment.group().isReplicated());
+    }
+
+    /** Returns a counter that increases whenever a stream is added or replaced. */
+    public long streamVersion() {
+        return streamVersion;
+    }
+
+    /**
+     * Returns the existing streams that may have been added or replaced since {@link #streamVersion()} returned
+     * {@code version}. The result is exact after at most one change; after more, it is all {@link #streams()}.
+     */
+    public List<StreamAssignment> streamsAssignedSince(long version) {
+        StreamAssignment last = lastAssigned;
+        if (last == null || version == streamVersion) {
+            return List.of();
+        } else if (version != streamVersion - 1) {
+            return streams();
+        }
+        return entry(last.account(), last.name()) == null ? List.of() : List.of(last);
     }
 
     /** Returns the number of streams assigned to a peer, over all accounts. */

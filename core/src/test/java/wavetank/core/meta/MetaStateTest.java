@@ -33,6 +33,27 @@ class MetaStateTest {
     }
 
     @Test
+    void reportsEveryStreamAssignedSinceAVersion() {
+        putStream("A", "FIRST");
+        long afterFirst = state.streamVersion();
+        assertThat(state.streamsAssignedSince(afterFirst)).isEmpty();
+        putStream("A", "SECOND");
+        long afterSecond = state.streamVersion();
+        assertThat(state.streamsAssignedSince(afterFirst))
+                .extracting(StreamAssignment::name)
+                .containsExactly("SECOND");
+        putStream("A", "FIRST");
+        assertThat(state.streamsAssignedSince(afterSecond))
+                .extracting(StreamAssignment::name)
+                .containsExactly("FIRST");
+        assertThat(state.streamsAssignedSince(afterFirst))
+                .extracting(StreamAssignment::name)
+                .contains("FIRST", "SECOND");
+        state.removeStream("A", "FIRST");
+        assertThat(state.streamsAssignedSince(afterSecond)).isEmpty();
+    }
+
+    @Test
     void snapshotIsSortedAndItsSizeExcludesRemovedAssets() {
         putStream("B", "LAST");
         putStream("A", "SECOND");

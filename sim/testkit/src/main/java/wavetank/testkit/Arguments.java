@@ -16,6 +16,8 @@ final class Arguments {
     /** The longest duration that a scenario file accepts. It keeps sums of virtual times far from overflow. */
     private static final Duration MAX_DURATION = Duration.ofDays(100 * 365);
 
+    private static final Duration MIN_DURATION = MAX_DURATION.negated();
+
     private static final Pattern SERVER_NAME = Pattern.compile("[\\p{L}\\p{N}_][\\p{L}\\p{N}_.-]*");
 
     private static final Pattern WILDCARD = Pattern.compile("(?<![^.])[*>](?![^.])");
@@ -41,8 +43,7 @@ final class Arguments {
 
     /** Converts a duration of either sign to µs. */
     static long signedMicros(Duration duration, String name) {
-        if (requireNonNull(duration, name).compareTo(MAX_DURATION) > 0
-                || duration.compareTo(MAX_DURATION.negated()) < 0) {
+        if (requireNonNull(duration, name).compareTo(MAX_DURATION) > 0 || duration.compareTo(MIN_DURATION) < 0) {
             throw new IllegalArgumentException(name + " must not exceed 100 years, but is " + duration);
         }
         return TimeUnit.MICROSECONDS.convert(duration);

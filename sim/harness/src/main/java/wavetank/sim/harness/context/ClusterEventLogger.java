@@ -60,7 +60,7 @@ public final class ClusterEventLogger implements ClusterObserver {
         int isolatedLeaderIndex = NO_SERVER;
         long lastQuorumContactAt = Micros.NEVER;
         /** Virtual time (µs) at which each peer that is still catching up was added, by server index. */
-        final SortedMap<Integer, Long> joiningPeerCount = new TreeMap<>();
+        final SortedMap<Integer, Long> joiningPeers = new TreeMap<>();
 
         List<Integer> peers = List.of();
     }
@@ -82,8 +82,13 @@ public final class ClusterEventLogger implements ClusterObserver {
     /** Whether the applied meta index may have changed since it was last read. */
     private boolean metaMayHaveChanged = true;
 
-    /** Number of added peers, in all groups, that have not caught up yet. */
-    private int joiningPeerCount;
+    /** The assignments that were last checked for peer changes, and their stream version at that time. */
+    private @Nullable MetaState checkedState;
+
+    private long checkedVersion;
+
+    /** The groups with added peers that have not caught up yet, by name. */
+    private final SortedMap<String, GroupState> groupsWithJoiningPeers = new TreeMap<>();
 
     public ClusterEventLogger(RunContext context, RunListener output) {
         this.context = context;
@@ -230,7 +235,7 @@ public final class ClusterEventLogger implements ClusterObserver {
             metaMayHaveChanged = false;
             checkAssignments();
         }
-        if (joiningPeerCount > 0) {
+        if (!groupsWithJoiningPeers.isEmpty()) {
             checkJoiningPeers();
         }
     }
@@ -244,7 +249,11 @@ public final class ClusterEventLogger implements ClusterObserver {
     }
 
     private void logPeerChanges(MetaState meta) {
-        for (StreamAssignment stream : meta.streams()) {
+        List<StreamAssignment> streams =
+                meta.equals(checkedState) ? meta.streamsAssignedSince(checkedVersion) : meta.streams();
+        checkedState = meta;
+        checkedVersion = meta.streamVersion();
+        for (StreamAssignment stream : streams) {
             logPeerChanges(
                     new GroupRef.Stream(context.inspector().reference(stream)),
                     stream.group().name(),
@@ -269,8 +278,8 @@ public final class ClusterEventLogger implements ClusterObserver {
         for (int peer : peers) {
             if (!previousPeers.contains(peer)) {
                 added.add(displayName(peer));
-                groupState.joiningPeerCount.put(peer, context.cluster().now());
-                joiningPeerCount++;
+                groupState.joiningPeers.put(peer, context.cluster().now());
+                groupsWithJoiningPeers.put(raftGroup, groupState);
             }
         }
         if (added.isEmpty() && !removed.isEmpty()) {
@@ -282,22 +291,17 @@ public final class ClusterEventLogger implements ClusterObserver {
     }
 
     private void checkJoiningPeers() {
-        for (Map.Entry<String, GroupState> entry : groups.entrySet()) {
-            GroupState groupState = entry.getValue();
-            if (!groupState.joiningPeerCount.isEmpty()) {
-                groupOf(entry.getKey()).ifPresent(group -> checkJoiningPeers(group, groupState));
-            }
-        }
+        groupsWithJoiningPeers.forEach(
+                (raftGroup, groupState) -> groupOf(raftGroup).ifPresent(group -> checkJoiningPeers(group, groupState)));
+        groupsWithJoiningPeers.values().removeIf(groupState -> groupState.joiningPeers.isEmpty());
     }
 
     private void checkJoiningPeers(GroupRef group, GroupState groupState) {
-        for (int peer : List.copyOf(groupState.joiningPeerCount.keySet())) {
+        for (int peer : List.copyOf(groupState.joiningPeers.keySet())) {
             if (!groupState.peers.contains(peer)) {
-                groupState.joiningPeerCount.remove(peer);
-                joiningPeerCount--;
+                groupState.joiningPeers.remove(peer);
             } else if (context.inspector().isCurrent(group, peer)) {
-                long joinedAt = groupState.joiningPeerCount.remove(peer);
-                joiningPeerCount--;
+                long joinedAt = groupState.joiningPeers.remove(peer);
                 catchUpTimes.add(context.cluster().now() - joinedAt);
                 log(group.text() + ": " + displayName(peer) + " caught up in "
                         + DurationFormat.formatSeconds(context.cluster().now() - joinedAt));
