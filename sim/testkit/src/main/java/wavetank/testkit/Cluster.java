@@ -2,6 +2,10 @@ package wavetank.testkit;
 
 import static java.util.Objects.requireNonNull;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -9,11 +13,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import wavetank.core.api.common.Headers;
 import wavetank.core.api.stream.StreamConfig;
 import wavetank.sim.check.Invariant;
 import wavetank.sim.cluster.SimServer;
 import wavetank.sim.harness.ClusterHarness;
+import wavetank.sim.harness.export.RecordingExporter;
 import wavetank.sim.model.Action;
 import wavetank.sim.model.ClientAction;
 import wavetank.sim.model.GroupRef;
@@ -501,7 +507,7 @@ public final class Cluster {
      */
     public void runUntil(BooleanSupplier condition, Duration limit) {
         if (!tryRunUntil(condition, limit)) {
-            throw driver.failures().timeout(limit);
+            throw driver.timeout(limit);
         }
     }
 
@@ -534,9 +540,60 @@ public final class Cluster {
 
     // ---- export
 
-    /** {@return everything that was done to this cluster, as a scenario that {@code wavetank run} replays} */
+    /**
+     * Returns everything that was done to this cluster as a scenario file. {@code wavetank run} replays it to the current
+     * virtual time and {@linkplain #digest() digest}, and {@code wavetank explain} and {@code wavetank shrink} work on it.
+     *
+     * <pre>{@code
+     * try {
+     *     cluster.run(faults);
+     *     cluster.healAndSettle();
+     *     assertThat(cluster).hasNoLostMessages();
+     * } catch (AssertionError e) {
+     *     cluster.writeScenario(Path.of("target/failure.yaml"));
+     *     throw e;
+     * }
+     * }</pre>
+     *
+     * <p>The replay has the same outcome as the test so far:
+     *
+     * <ul>
+     *   <li>An invariant violation, or an anomaly that is not allowed, occurs again.
+     *   <li>The assertions about lost and unavailable messages, convergence and leadership become expectations, and so do
+     *       failed ones about the number of replicas or too few messages. So does a timeout of {@link #runUntil} whose
+     *       condition found a group without a leader.
+     *   <li>Any other failed assertion or timeout becomes a comment. The replay reaches the same state, but passes.
+     *       Assertions that do not come from {@link ClusterAssertions} leave no trace.
+     *   <li>A request that threw a {@link JetStreamException} is expected to fail in the same way. If that exception failed
+     *       the test, delete the entry's {@code expect} key to make the replay fail too.
+     * </ul>
+     *
+     * <p>Exporting does not change the cluster, and also works after a violation.
+     *
+     * @return the scenario as YAML; it refers to no other file
+     */
     public String toScenario() {
-        throw new UnsupportedOperationException("toScenario");
+        return RecordingExporter.export(driver.harness(), driver.checks());
+    }
+
+    /**
+     * Writes {@link #toScenario()} to a file, replacing it if it exists and creating its directory if necessary. This is
+     * the only method of the kit that does I/O.
+     *
+     * @param file the file, by convention with the extension {@code .yaml}
+     * @throws UncheckedIOException if the file cannot be written
+     */
+    public void writeScenario(Path file) {
+        Path target = requireNonNull(file, "file").toAbsolutePath();
+        try {
+            Path directory = target.getParent();
+            if (directory != null && !Files.isDirectory(directory)) {
+                Files.createDirectories(directory);
+            }
+            Files.writeString(target, toScenario());
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot write " + target + ": " + e, e);
+        }
     }
 
     /**
@@ -550,17 +607,28 @@ public final class Cluster {
     }
 
     /**
-     * Wraps a simulator that has been set up, for extension artifacts. <b>This is not a supported API</b>; it can change
+     * Wraps a simulator, for extension artifacts. <b>This is not a supported API</b>; it can change
      * in any release.
      *
-     * @param harness a harness whose timeline has started
+     * @param harness the harness; it is set up first if its timeline has not started
      * @return a cluster that drives it
      */
     public static Cluster attach(ClusterHarness harness) {
-        if (!requireNonNull(harness, "harness").context().hasStarted()) {
-            throw new IllegalArgumentException("harness must have been set up");
+        Cluster cluster = new Cluster(new ClusterDriver(requireNonNull(harness, "harness")));
+        if (!harness.context().hasStarted()) {
+            cluster.changeHarness(ClusterHarness::setUp);
         }
-        return new Cluster(new ClusterDriver(harness));
+        return cluster;
+    }
+
+    /**
+     * Changes the simulator directly, with the same checks as any other call, for extension artifacts. <b>This is not a
+     * supported API</b>; it can change in any release.
+     *
+     * @param change the change; to be exported, it must use {@link ClusterHarness#perform}
+     */
+    public void changeHarness(Consumer<ClusterHarness> change) {
+        driver.changeHarness(requireNonNull(change, "change"));
     }
 
     ClusterDriver driver() {

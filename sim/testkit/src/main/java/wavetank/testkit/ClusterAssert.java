@@ -5,9 +5,12 @@ import java.util.List;
 import org.assertj.core.api.AbstractAssert;
 import wavetank.sim.harness.ClusterHarness;
 import wavetank.sim.harness.context.ClusterInspector;
+import wavetank.sim.harness.export.CheckLog;
 import wavetank.sim.harness.invariant.Anomaly;
 import wavetank.sim.harness.invariant.ConvergenceStatus;
 import wavetank.sim.harness.invariant.MessageAudit;
+import wavetank.sim.model.Condition;
+import wavetank.sim.model.Expectation.CountMetric;
 import wavetank.sim.model.GroupRef;
 import wavetank.sim.model.text.DurationFormat;
 
@@ -48,7 +51,7 @@ public class ClusterAssert extends AbstractAssert<ClusterAssert, Cluster> {
      */
     public ClusterAssert hasNoLostMessages() {
         MessageAudit audit = harness().messageLedger().audit();
-        if (audit.lost() > 0) {
+        if (!checks().count(CountMetric.LOST, 0, 0, audit.lost())) {
             throw lossFailure("no lost messages", audit);
         }
         return this;
@@ -62,7 +65,7 @@ public class ClusterAssert extends AbstractAssert<ClusterAssert, Cluster> {
      */
     public ClusterAssert hasLostMessages() {
         MessageAudit audit = harness().messageLedger().audit();
-        if (audit.lost() == 0) {
+        if (!checks().count(CountMetric.LOST, 1, Long.MAX_VALUE, audit.lost())) {
             throw lossFailure("lost messages", audit);
         }
         return this;
@@ -81,7 +84,7 @@ public class ClusterAssert extends AbstractAssert<ClusterAssert, Cluster> {
         Arguments.requireAtLeast(min, 0, "min");
         Arguments.requireAtLeast(max, min, "max");
         MessageAudit audit = harness().messageLedger().audit();
-        if (audit.lost() < min || audit.lost() > max) {
+        if (!checks().count(CountMetric.LOST, min, max, audit.lost())) {
             throw lossFailure(FailureReport.countBetween(min, max, "lost message"), audit);
         }
         return this;
@@ -104,10 +107,11 @@ public class ClusterAssert extends AbstractAssert<ClusterAssert, Cluster> {
      * @throws AssertionError if a message is unavailable
      */
     public ClusterAssert hasNoUnavailableMessages() {
-        List<MessageAudit.StreamAudit> affected = harness().messageLedger().audit().streams().stream()
+        MessageAudit audit = harness().messageLedger().audit();
+        List<MessageAudit.StreamAudit> affected = audit.streams().stream()
                 .filter(stream -> stream.unavailable() > 0)
                 .toList();
-        if (!affected.isEmpty()) {
+        if (!checks().count(CountMetric.UNAVAILABLE, 0, 0, audit.unavailable())) {
             throw report(
                     "Expected no unavailable messages, but "
                             + actual.driver().failures().describeUnavailability(affected),
@@ -130,7 +134,7 @@ public class ClusterAssert extends AbstractAssert<ClusterAssert, Cluster> {
     public ClusterAssert hasConverged() {
         List<ConvergenceStatus.Problem> problems =
                 ConvergenceStatus.problems(harness().context());
-        if (!problems.isEmpty()) {
+        if (!checks().condition(new Condition.AllConverged(), problems.isEmpty())) {
             throw report(
                     "Expected the cluster to have converged, but it has not:" + FailureReport.details(problems),
                     actual.driver().failures().groupsOf(problems));
@@ -146,8 +150,10 @@ public class ClusterAssert extends AbstractAssert<ClusterAssert, Cluster> {
      * @throws AssertionError if it has none
      */
     public ClusterAssert hasMetaLeader() {
-        if (harness().inspector().committingLeader(new GroupRef.Meta()).isEmpty()) {
-            throw report("Expected a meta leader, but no leader can commit.", List.of(new GroupRef.Meta()));
+        GroupRef meta = new GroupRef.Meta();
+        boolean hasLeader = harness().inspector().committingLeader(meta).isPresent();
+        if (!checks().condition(new Condition.CanCommit(meta), hasLeader)) {
+            throw report("Expected a meta leader, but no leader can commit.", List.of(meta));
         }
         return this;
     }
@@ -164,7 +170,10 @@ public class ClusterAssert extends AbstractAssert<ClusterAssert, Cluster> {
         List<GroupRef> leaderless = inspector.allGroups().stream()
                 .filter(group -> inspector.committingLeader(group).isEmpty())
                 .toList();
-        if (!leaderless.isEmpty()) {
+        List<Condition> canCommit = inspector.allGroups().stream()
+                .<Condition>map(Condition.CanCommit::new)
+                .toList();
+        if (!checks().condition(new Condition.And(canCommit), leaderless.isEmpty())) {
             throw report(
                     "Expected a leader in every group, but no leader can commit in:"
                             + FailureReport.lines(
@@ -219,12 +228,16 @@ public class ClusterAssert extends AbstractAssert<ClusterAssert, Cluster> {
         return this;
     }
 
+    private CheckLog checks() {
+        return actual.driver().checks();
+    }
+
     private ClusterHarness harness() {
         objects.assertNotNull(info, actual);
         return actual.harness();
     }
 
     private AssertionError report(String summary, List<GroupRef> groups) {
-        return failure("%s", actual.driver().failures().describe(summary, groups));
+        return failure("%s", actual.driver().describeFailure(summary, groups));
     }
 }

@@ -21,7 +21,7 @@ import wavetank.sim.model.ServerSelector;
 
 /** Knows the servers, accounts, streams and consumers of a cluster, and validates arguments against them. */
 final class ClusterCatalog {
-    private static final Pattern ASSET_NAME = Pattern.compile("[^\\s.*>/\\\\:,\\[\\]{}]{1,255}");
+    private static final Pattern ASSET_NAME = Pattern.compile("[^\\s.*>/\\\\]{1,255}");
 
     private final SimCluster cluster;
     private final ClusterInspector inspector;
@@ -106,7 +106,7 @@ final class ClusterCatalog {
     static void requireAssetName(String name, String kind) {
         if (!ASSET_NAME.matcher(requireNonNull(name, "name")).matches()) {
             throw new IllegalArgumentException("invalid " + kind + " name '" + name
-                    + "': expected 1 to 255 characters other than white space and . * > / \\ : , [ ] { }");
+                    + "': expected 1 to 255 characters other than white space and . * > / \\");
         }
     }
 

@@ -1,18 +1,25 @@
 package wavetank.testkit;
 
+import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import wavetank.core.kernel.Micros;
 import wavetank.sim.check.Violation;
+import wavetank.sim.cluster.SimServer;
 import wavetank.sim.harness.ClusterHarness;
 import wavetank.sim.harness.client.ActionOutcome;
 import wavetank.sim.harness.context.ClusterInspector;
 import wavetank.sim.harness.context.RunContext;
+import wavetank.sim.harness.export.CheckLog;
 import wavetank.sim.harness.fault.FaultInjector.NotApplicableException;
 import wavetank.sim.harness.invariant.ViolationException;
 import wavetank.sim.model.Action;
+import wavetank.sim.model.Condition;
+import wavetank.sim.model.GroupRef;
 
 /**
  * Advances the time of a {@link Cluster} and performs its actions. Every change goes through this class, which rejects
@@ -30,7 +37,12 @@ final class ClusterDriver {
     private final ClusterCatalog catalog;
     private final ListenerDispatcher listeners;
     private final FailureReport failures;
+    private final CheckLog checks;
     private boolean changing;
+
+    /** The group whose leader the latest evaluation of a condition asked for and did not find. */
+    private @Nullable GroupRef missingLeader;
+
     private @Nullable AssertionError violationError;
 
     ClusterDriver(ClusterHarness harness) {
@@ -38,6 +50,7 @@ final class ClusterDriver {
         this.context = harness.context();
         this.catalog = new ClusterCatalog(harness);
         this.listeners = new ListenerDispatcher(harness);
+        this.checks = new CheckLog(harness, () -> !changing);
         this.failures = new FailureReport(harness);
     }
 
@@ -59,6 +72,42 @@ final class ClusterDriver {
 
     FailureReport failures() {
         return failures;
+    }
+
+    CheckLog checks() {
+        return checks;
+    }
+
+    void changeHarness(Consumer<ClusterHarness> action) {
+        change(() -> {
+            action.accept(harness);
+            return true;
+        });
+    }
+
+    /** Returns the leader of a group, or empty while none can commit. */
+    Optional<SimServer> leader(GroupRef group) {
+        Optional<SimServer> leader = inspector().committingLeader(group);
+        if (leader.isEmpty()) {
+            missingLeader = group;
+        }
+        return leader;
+    }
+
+    /** Returns the error for a condition that timed out. If it was waiting for a leader, an export expects that leader. */
+    AssertionError timeout(Duration limit) {
+        GroupRef group = missingLeader;
+        if (group != null) {
+            checks.conditionIfFalse(new Condition.CanCommit(group));
+        }
+        checks.failure("The condition of runUntil did not hold within " + Arguments.format(limit) + ".");
+        return failures.timeout(limit);
+    }
+
+    /** Returns the full message of a failed assertion, and logs its summary for the export. */
+    String describeFailure(String summary, List<GroupRef> affected) {
+        checks.failure(summary);
+        return failures.describe(summary, affected);
     }
 
     void setUp() {
@@ -112,7 +161,10 @@ final class ClusterDriver {
     boolean runUntil(BooleanSupplier condition, long limitMicros) {
         return change(() -> {
             long start = context.time();
-            BooleanSupplier done = () -> mustStop() || condition.getAsBoolean();
+            BooleanSupplier done = () -> {
+                missingLeader = null;
+                return mustStop() || condition.getAsBoolean();
+            };
             boolean met;
             do {
                 long elapsed = context.time() - start;
@@ -175,6 +227,8 @@ final class ClusterDriver {
     private AssertionError fail(Violation violation) {
         AssertionError error = failures.violation(violation);
         violationError = error;
+        checks.violation("Invariant " + violation.invariant() + " ("
+                + violation.invariant().title() + ") does not hold.");
         return error;
     }
 

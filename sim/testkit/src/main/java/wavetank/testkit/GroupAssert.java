@@ -10,8 +10,11 @@ import java.util.TreeMap;
 import org.assertj.core.api.AbstractAssert;
 import wavetank.sim.cluster.SimServer;
 import wavetank.sim.harness.ClusterHarness;
+import wavetank.sim.harness.export.CheckLog;
 import wavetank.sim.harness.invariant.ConvergenceStatus;
+import wavetank.sim.model.Condition;
 import wavetank.sim.model.GroupRef;
+import wavetank.sim.model.ServerSelector;
 
 /**
  * Assertions on the leader, the replicas and the placement of a stream, a consumer or the meta group. They never change
@@ -44,7 +47,7 @@ public class GroupAssert<S extends GroupAssert<S, A>, A extends GroupHandle> ext
      * @throws AssertionError if it has none
      */
     public S hasLeader() {
-        if (leader().isEmpty()) {
+        if (!checks().condition(new Condition.CanCommit(group()), leader().isPresent())) {
             throw leaderFailure("to have a leader");
         }
         return myself;
@@ -60,6 +63,7 @@ public class GroupAssert<S extends GroupAssert<S, A>, A extends GroupHandle> ext
      */
     public S hasLeader(String server) {
         if (!leader().equals(Optional.of(requireServer(server)))) {
+            logWrongLeader(new ServerSelector.Server(server));
             throw leaderFailure("to be led by " + server);
         }
         return myself;
@@ -76,6 +80,7 @@ public class GroupAssert<S extends GroupAssert<S, A>, A extends GroupHandle> ext
     public S hasLeaderOtherThan(String server) {
         requireServer(server);
         if (leader().orElse(server).equals(server)) {
+            logWrongLeader(new ServerSelector.AllBut(new ServerSelector.Server(server)));
             throw leaderFailure("to have a leader other than " + server);
         }
         return myself;
@@ -88,10 +93,15 @@ public class GroupAssert<S extends GroupAssert<S, A>, A extends GroupHandle> ext
      * @throws AssertionError if the group has a leader
      */
     public S hasNoLeader() {
-        if (leader().isPresent()) {
+        if (!checks().condition(new Condition.CannotCommit(group()), leader().isEmpty())) {
             throw leaderFailure("to have no leader");
         }
         return myself;
+    }
+
+    private void logWrongLeader(ServerSelector wanted) {
+        checks().conditionIfFalse(new Condition.And(
+                List.of(new Condition.CanCommit(group()), new Condition.LeaderIs(group(), wanted))));
     }
 
     private Optional<String> leader() {
@@ -118,7 +128,7 @@ public class GroupAssert<S extends GroupAssert<S, A>, A extends GroupHandle> ext
         List<String> reasons = ConvergenceStatus.problems(harness().context(), group()).stream()
                 .map(ConvergenceStatus.Problem::reason)
                 .toList();
-        if (!reasons.isEmpty()) {
+        if (!checks().condition(new Condition.HasConverged(group()), reasons.isEmpty())) {
             throw report("to have converged", "it has not:" + FailureReport.lines(reasons));
         }
         return myself;
@@ -140,6 +150,9 @@ public class GroupAssert<S extends GroupAssert<S, A>, A extends GroupHandle> ext
         String expected = "to have " + FailureReport.count(count, "replica");
         List<String> servers = names(replicas(expected));
         if (servers.size() != count) {
+            if (count <= ClusterTopology.MAX_REPLICAS) {
+                checks().conditionIfFalse(new Condition.HasReplicas(group(), count));
+            }
             throw report(expected, "it has " + servers.size() + ", on " + servers + ".");
         }
         return myself;
@@ -315,6 +328,11 @@ public class GroupAssert<S extends GroupAssert<S, A>, A extends GroupHandle> ext
         return actual.driver().harness();
     }
 
+    final CheckLog checks() {
+        objects.assertNotNull(info, actual);
+        return actual.driver().checks();
+    }
+
     final GroupRef group() {
         objects.assertNotNull(info, actual);
         return actual.group();
@@ -332,6 +350,6 @@ public class GroupAssert<S extends GroupAssert<S, A>, A extends GroupHandle> ext
         if (group() instanceof GroupRef.Consumer consumer) {
             groups.add(new GroupRef.Stream(consumer.stream()));
         }
-        return failure("%s", actual.driver().failures().describe(summary, groups));
+        return failure("%s", actual.driver().describeFailure(summary, groups));
     }
 }

@@ -58,7 +58,7 @@ public sealed class GroupHandle permits StreamHandle, ConsumerHandle {
      * @return the name of the server, or empty while no leader can commit
      */
     public final Optional<String> leader() {
-        return driver.inspector().committingLeader(group).map(SimServer::name);
+        return driver.leader(group).map(SimServer::name);
     }
 
     /**

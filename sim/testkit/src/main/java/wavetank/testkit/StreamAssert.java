@@ -17,6 +17,8 @@ import wavetank.core.stream.store.StoredMessage;
 import wavetank.core.stream.store.StreamStore;
 import wavetank.sim.cluster.SimServer;
 import wavetank.sim.harness.invariant.MessageAudit;
+import wavetank.sim.model.Condition;
+import wavetank.sim.model.Expectation.CountMetric;
 import wavetank.sim.model.GroupRef;
 import wavetank.sim.model.text.Numbers;
 
@@ -53,6 +55,7 @@ public class StreamAssert extends GroupAssert<StreamAssert, StreamHandle> {
     public StreamAssert hasNoLostMessages() {
         MessageAudit.StreamAudit audit = audit();
         if (!audit.lost().isEmpty()) {
+            checks().count(CountMetric.LOST, 0, 0, audit.lost().size());
             throw report("to have no lost messages", actual.driver().failures().describeLoss(List.of(audit)));
         }
         return this;
@@ -68,6 +71,7 @@ public class StreamAssert extends GroupAssert<StreamAssert, StreamHandle> {
     public StreamAssert hasNoUnavailableMessages() {
         MessageAudit.StreamAudit audit = audit();
         if (audit.unavailable() > 0) {
+            checks().count(CountMetric.UNAVAILABLE, 0, 0, audit.unavailable());
             throw report(
                     "to have no unavailable messages",
                     actual.driver().failures().describeUnavailability(List.of(audit)));
@@ -123,6 +127,7 @@ public class StreamAssert extends GroupAssert<StreamAssert, StreamHandle> {
         String expected = "to have " + FailureReport.countBetween(min, max, "message");
         long count = store(expected).messages();
         if (count < min || count > max) {
+            checks().conditionIfFalse(new Condition.HasMessages(group().text(), min));
             throw report(expected, "it has " + Numbers.formatGrouped(count) + ".");
         }
         return this;

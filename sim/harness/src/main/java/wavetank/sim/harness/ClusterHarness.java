@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import wavetank.core.kernel.Micros;
 import wavetank.sim.cluster.ClusterObserver;
 import wavetank.sim.cluster.SimCluster;
 import wavetank.sim.harness.client.ActionOutcome;
@@ -51,6 +52,7 @@ public final class ClusterHarness {
     private final List<ClusterObserver> extraObservers = new ArrayList<>();
     private final List<RecordedAction> recording = new ArrayList<>();
     private Runnable afterEachEvent;
+    private long timelineEnd = Micros.NEVER;
 
     /**
      * Creates a cluster whose servers are all stopped.
@@ -266,20 +268,33 @@ public final class ClusterHarness {
      * is not recorded.
      */
     public ActionOutcome perform(Action action, OptionalLong durationMicros) throws NotApplicableException {
+        return perform(action, durationMicros, () -> execute(action, durationMicros));
+    }
+
+    /** Executes an action. */
+    @FunctionalInterface
+    public interface Execution {
+        /** Executes the action and returns its outcome. */
+        ActionOutcome run() throws NotApplicableException;
+    }
+
+    /** Like {@link #perform(Action, OptionalLong)}, for an action that the caller executes, such as a command. */
+    public ActionOutcome perform(Action action, OptionalLong durationMicros, Execution execution)
+            throws NotApplicableException {
         finishInstant();
         long time = context.time();
         long randomDraws = context.randomDrawCount();
         int index = recording.size();
-        recording.add(new RecordedAction(time, action, durationMicros, Optional.empty()));
+        recording.add(new RecordedAction(time, time, action, durationMicros, Optional.empty()));
         ActionOutcome outcome;
         try {
-            outcome = execute(action, durationMicros);
+            outcome = execution.run();
         } catch (NotApplicableException e) {
             recording.remove(index);
             context.rewindRandomDraws(randomDraws);
             throw e;
         }
-        recording.set(index, new RecordedAction(time, action, durationMicros, Optional.of(outcome)));
+        recording.set(index, new RecordedAction(time, context.time(), action, durationMicros, Optional.of(outcome)));
         finishInstant();
         return outcome;
     }
@@ -292,5 +307,19 @@ public final class ClusterHarness {
     /** Returns the actions that {@link #perform} has executed, in order. */
     public List<RecordedAction> recording() {
         return List.copyOf(recording);
+    }
+
+    public int recordedActionCount() {
+        return recording.size();
+    }
+
+    /** Notes that the scenario's own timeline was run up to {@code time} µs after its start. */
+    public void markTimelineEnd(long time) {
+        timelineEnd = time;
+    }
+
+    /** Returns the time of {@link #markTimelineEnd}, or {@link Micros#NEVER}. */
+    public long timelineEnd() {
+        return timelineEnd;
     }
 }

@@ -8,6 +8,7 @@ import wavetank.sim.cluster.SimServer;
 import wavetank.sim.harness.context.ClusterInspector;
 import wavetank.sim.harness.context.RunContext;
 import wavetank.sim.harness.context.SelectorResolver;
+import wavetank.sim.harness.invariant.ConvergenceStatus;
 import wavetank.sim.harness.workload.WorkloadManager;
 import wavetank.sim.model.Condition;
 import wavetank.sim.model.GroupRef;
@@ -46,6 +47,12 @@ public final class ConditionEvaluator {
             return inspector.leader(has.group()).isPresent();
         } else if (condition instanceof Condition.HasNoLeader none) {
             return inspector.leader(none.group()).isEmpty();
+        } else if (condition instanceof Condition.CanCommit can) {
+            return inspector.committingLeader(can.group()).isPresent();
+        } else if (condition instanceof Condition.CannotCommit cannot) {
+            return inspector.committingLeader(cannot.group()).isEmpty();
+        } else if (condition instanceof Condition.HasConverged || condition instanceof Condition.AllConverged) {
+            return convergenceProblems(condition).isEmpty();
         } else if (condition instanceof Condition.LeaderIs leaderIs) {
             List<SimServer> candidates = selectors.resolve(leaderIs.server());
             return inspector.leader(leaderIs.group()).map(candidates::contains).orElse(false);
@@ -70,6 +77,14 @@ public final class ConditionEvaluator {
             return inspector.messageCount(messages.stream()) >= messages.atLeast();
         }
         return workloads.isDone();
+    }
+
+    /** Returns the reasons why a condition about convergence is false; empty for any other condition. */
+    public List<ConvergenceStatus.Problem> convergenceProblems(Condition condition) {
+        if (condition instanceof Condition.HasConverged converged) {
+            return ConvergenceStatus.problems(context, converged.group());
+        }
+        return condition instanceof Condition.AllConverged ? ConvergenceStatus.problems(context) : List.of();
     }
 
     private Optional<SimServer> resolveFirst(ServerSelector selector) {

@@ -8,6 +8,7 @@ public sealed interface Expectation {
     /** A metric that is a count. */
     enum CountMetric implements Keyword {
         LOST("lost"),
+        UNAVAILABLE("unavailable"),
         PUBLISH_ERRORS("publish errors"),
         ACKED("acked"),
         REDELIVERED("redelivered"),

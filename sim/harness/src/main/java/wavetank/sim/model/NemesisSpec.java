@@ -111,4 +111,19 @@ public record NemesisSpec(
         faults = List.copyOf(faults);
         targets = List.copyOf(targets);
     }
+
+    /** Returns a copy that stops when this one does in a run of {@code runForMicros} µs, even in a longer run. */
+    public NemesisSpec withFixedEnd(long runForMicros) {
+        return new NemesisSpec(
+                location,
+                faults,
+                meanIntervalMicros,
+                targets,
+                initialDelayMicros,
+                swarmPeriodMicros,
+                swarm,
+                maxConcurrent,
+                faultDurationMicros,
+                new EndTime(false, until.resolve(runForMicros)));
+    }
 }

@@ -36,4 +36,16 @@ public record NumericComparison(Operator operator, long low, long high) {
             case BETWEEN -> high > n;
         };
     }
+
+    /** Returns the comparison of a count in scenario syntax, such as {@code <= 5}. */
+    public String text() {
+        return switch (operator) {
+            case EQUAL -> Long.toString(low);
+            case AT_MOST -> "<= " + low;
+            case AT_LEAST -> ">= " + low;
+            case LESS -> "< " + low;
+            case MORE -> "> " + low;
+            case BETWEEN -> "between " + low + " and " + high;
+        };
+    }
 }

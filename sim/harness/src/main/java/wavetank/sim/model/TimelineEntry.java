@@ -67,22 +67,23 @@ public record TimelineEntry(
      * the wait.
      */
     public TimelineEntry withWaitStartedAt(long timeMicros) {
-        return trigger instanceof Trigger.After after
-                ? new TimelineEntry(
-                        location,
-                        new Trigger.At(timeMicros + after.micros()),
-                        action,
-                        faultDurationMicros,
-                        via,
-                        promptReplies,
-                        expect,
-                        label,
-                        note)
-                : this;
+        return trigger instanceof Trigger.After after ? withTrigger(new Trigger.At(timeMicros + after.micros())) : this;
     }
 
     /** Returns whether the entry expects its command to fail. */
     public boolean expectsFailure() {
         return expect.stream().anyMatch(e -> e.expectation() instanceof Expectation.CommandFails);
+    }
+
+    /** Returns a copy with another trigger. */
+    public TimelineEntry withTrigger(Trigger newTrigger) {
+        return new TimelineEntry(
+                location, newTrigger, action, faultDurationMicros, via, promptReplies, expect, label, note);
+    }
+
+    /** Returns a copy with other expectations. */
+    public TimelineEntry withExpectations(List<DeclaredExpectation> expectations) {
+        return new TimelineEntry(
+                location, trigger, action, faultDurationMicros, via, promptReplies, expectations, label, note);
     }
 }

@@ -537,12 +537,21 @@ public final class ScenarioRun {
      * final expectations. Call after {@link #setUp}.
      */
     public void runToEnd() {
+        runCatchingViolation(this::runTimeline);
+    }
+
+    /**
+     * Like {@link #runToEnd}, but leaves an invariant violation to the caller.
+     *
+     * @throws ViolationException at an invariant violation
+     */
+    public void runTimeline() {
         requireSupported(scenario);
         startWorkloadsAndFaults();
-        runCatchingViolation(() -> {
-            timeline.execute(scenario.timeline(), Micros.NEVER);
-            timeline.advanceTo(endOfRun());
-        });
+        timeline.execute(scenario.timeline(), Micros.NEVER);
+        long end = endOfRun();
+        timeline.advanceTo(end);
+        harness.markTimelineEnd(end);
     }
 
     /**

@@ -70,4 +70,7 @@ public sealed interface ActionOutcome {
             return "no responders on " + subject;
         }
     }
+
+    /** A {@code nats} command that exited with a status other than 0. */
+    record CommandFailed(String text) implements Failure {}
 }

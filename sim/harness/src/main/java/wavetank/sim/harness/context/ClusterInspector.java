@@ -241,7 +241,7 @@ public final class ClusterInspector {
 
     /** Returns the shortest {@linkplain GroupRef.Stream reference} to a stream. */
     public String reference(String account, String stream) {
-        return account(stream).equals(account) ? stream : GroupRef.qualify(account, stream);
+        return account(stream).equals(account) && !stream.equals("meta") ? stream : GroupRef.qualify(account, stream);
     }
 
     /** Returns the shortest {@linkplain GroupRef.Stream reference} to an assigned stream. */

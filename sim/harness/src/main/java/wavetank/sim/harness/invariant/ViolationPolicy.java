@@ -135,10 +135,12 @@ public final class ViolationPolicy {
                 return allow.count().map(bound -> bound.test(count)).orElse(true);
             }
         }
-        return invariant == Invariant.D2
-                && context.scenario().expect().stream()
-                        .map(DeclaredExpectation::expectation)
-                        .anyMatch(ViolationPolicy::allowsLoss);
+        return invariant == Invariant.D2 && expectsLoss(context.scenario());
+    }
+
+    /** Returns whether the scenario's final expectations anticipate lost messages, which allows {@link Invariant#D2}. */
+    public static boolean expectsLoss(Scenario scenario) {
+        return scenario.expect().stream().map(DeclaredExpectation::expectation).anyMatch(ViolationPolicy::allowsLoss);
     }
 
     /**

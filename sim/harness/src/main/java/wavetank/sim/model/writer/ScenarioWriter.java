@@ -210,19 +210,8 @@ public final class ScenarioWriter {
         for (AllowedAnomaly anomaly : allowed) {
             bounds.string(
                     anomaly.id().name(),
-                    anomaly.count().map(ScenarioWriter::formatComparison).orElse(">= 0"));
+                    anomaly.count().map(NumericComparison::text).orElse(">= 0"));
         }
         return new YamlMap().map("allow", bounds);
-    }
-
-    private static String formatComparison(NumericComparison comparison) {
-        return switch (comparison.operator()) {
-            case EQUAL -> "= " + comparison.low();
-            case AT_MOST -> "<= " + comparison.low();
-            case AT_LEAST -> ">= " + comparison.low();
-            case LESS -> "< " + comparison.low();
-            case MORE -> "> " + comparison.low();
-            case BETWEEN -> "between " + comparison.low() + " and " + comparison.high();
-        };
     }
 }

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
+import java.util.stream.Collectors;
 import wavetank.core.stream.StreamNode;
 import wavetank.sim.cluster.SimServer;
 import wavetank.sim.harness.ConditionEvaluator;
@@ -23,6 +24,7 @@ import wavetank.sim.harness.context.SelectorResolver;
 import wavetank.sim.harness.fault.AppliedFault;
 import wavetank.sim.harness.fault.FaultInjector;
 import wavetank.sim.harness.invariant.ConvergenceCheck;
+import wavetank.sim.harness.invariant.ConvergenceStatus;
 import wavetank.sim.harness.invariant.MessageLedger;
 import wavetank.sim.harness.workload.WorkloadManager;
 import wavetank.sim.model.DeclaredExpectation;
@@ -137,7 +139,10 @@ public final class ExpectationEvaluator {
             record(text, true, "none");
         } else if (expectation instanceof Expectation.ConditionHolds holds) {
             boolean met = conditions.holds(holds.condition());
-            record(text, met, met ? "condition is true" : "condition is false");
+            String problems = conditions.convergenceProblems(holds.condition()).stream()
+                    .map(ConvergenceStatus.Problem::text)
+                    .collect(Collectors.joining("; "));
+            record(text, met, problems.isEmpty() ? "condition is " + met : problems);
         } else if (expectation instanceof Expectation.Count count) {
             compare(text, countOf(count.metric()), count.comparison());
         } else if (expectation instanceof Expectation.LeaderChanges changes) {
@@ -182,6 +187,7 @@ public final class ExpectationEvaluator {
     private long countOf(Expectation.CountMetric metric) {
         return switch (metric) {
             case LOST -> ledger.audit().lost();
+            case UNAVAILABLE -> ledger.audit().unavailable();
             case PUBLISH_ERRORS -> workloads.errorCount();
             case ACKED -> workloads.ackedCount();
             case REDELIVERED -> workloads.redeliveredCount();

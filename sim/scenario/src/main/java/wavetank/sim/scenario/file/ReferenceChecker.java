@@ -99,6 +99,12 @@ final class ReferenceChecker {
             checkGroup(c.group());
         } else if (condition instanceof Condition.HasNoLeader c) {
             checkGroup(c.group());
+        } else if (condition instanceof Condition.CanCommit c) {
+            checkGroup(c.group());
+        } else if (condition instanceof Condition.CannotCommit c) {
+            checkGroup(c.group());
+        } else if (condition instanceof Condition.HasConverged c) {
+            checkGroup(c.group());
         } else if (condition instanceof Condition.LeaderIs c) {
             checkGroup(c.group());
             checkSelector(c.server());

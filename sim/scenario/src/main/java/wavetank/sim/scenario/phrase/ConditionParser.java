@@ -11,7 +11,8 @@ import wavetank.sim.model.text.SyntaxException;
 
 /** Parser for conditions such as {@code ORDERS has a leader}. */
 public final class ConditionParser {
-    private static final Pattern AND = Pattern.compile("\\s+and\\s+");
+    /** The conjunction. After {@code >}, the word is the name of a consumer. */
+    private static final Pattern AND = Pattern.compile("(?<!>)\\s+and\\s+");
 
     static final List<PhrasePattern<Condition>> PHRASES = List.of(
             PhrasePattern.of("workloads done", slots -> new Condition.WorkloadsDone()),
@@ -29,6 +30,15 @@ public final class ConditionParser {
                     "<group> has a leader", slots -> new Condition.HasLeader(slots.read(0, NameParser::parseGroup))),
             PhrasePattern.of(
                     "<group> has no leader", slots -> new Condition.HasNoLeader(slots.read(0, NameParser::parseGroup))),
+            PhrasePattern.of(
+                    "<group> can commit", slots -> new Condition.CanCommit(slots.read(0, NameParser::parseGroup))),
+            PhrasePattern.of(
+                    "<group> cannot commit",
+                    slots -> new Condition.CannotCommit(slots.read(0, NameParser::parseGroup))),
+            PhrasePattern.of(
+                    "<group> has converged",
+                    slots -> new Condition.HasConverged(slots.read(0, NameParser::parseGroup))),
+            PhrasePattern.of("all groups have converged", slots -> new Condition.AllConverged()),
             PhrasePattern.of(
                     "<group> leader changed",
                     slots -> new Condition.LeaderChanged(slots.read(0, NameParser::parseGroup))),

@@ -75,7 +75,15 @@ final class ScenarioFormatPageTest {
 
     @Test
     void listsEveryCondition() throws IOException {
-        assertCoversAllTypes("Conditions", ConditionParser::parse, Condition.class, Condition.And.class);
+        assertCoversAllTypes(
+                "Conditions", ScenarioFormatPageTest::parseAndFormat, Condition.class, Condition.And.class);
+    }
+
+    /** Parses a condition and checks that its own text parses to the same condition. */
+    private static Condition parseAndFormat(String text) {
+        Condition condition = ConditionParser.parse(text);
+        assertThat(ConditionParser.parse(condition.text())).isEqualTo(condition);
+        return condition;
     }
 
     @Test
