@@ -193,7 +193,7 @@ public final class RaftLog {
     }
 
     private void beginRun(long start, long term) {
-        if (runStart != 0) {
+        if (start > 1) { // The run before index 1 covers no entry.
             if (olderRuns == null) {
                 olderRuns = new TermRuns();
             }

@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
@@ -55,6 +56,15 @@ class RaftLogTest {
             }
             compare(log, model, last);
         }
+    }
+
+    @Example
+    void keepsTermOfFirstEntryIfItEqualsItsPreviousTerm() {
+        RaftLog log = new RaftLog();
+        log.append(1, 0, 1, 0, TestOperation.batch("a"));
+        log.append(2, 0, 1, 1, TestOperation.batch("b"));
+        assertThat(log.termAt(1)).isEqualTo(1);
+        assertThat(log.termAt(2)).isEqualTo(2);
     }
 
     /** Returns the term of the last entry after truncating to {@code at}. */

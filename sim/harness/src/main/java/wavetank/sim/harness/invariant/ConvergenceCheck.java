@@ -38,6 +38,9 @@ public final class ConvergenceCheck {
     /** Time within which servers remove streams and consumers that are no longer assigned to them. */
     private static final long CLEANUP_TIMEOUT = MINUTE;
 
+    /** Time for a healed link to deliver its backlog, which can hold a step-down request or a higher term. */
+    private static final long QUIET_PERIOD = SECOND;
+
     private final RunContext context;
     private final SelectorResolver selectors;
     private final FaultInjector faults;
@@ -77,10 +80,22 @@ public final class ConvergenceCheck {
         // Restarted servers know the streams only after they have replayed the meta log.
         awaitGroup(new GroupRef.Meta(), down);
         context.awaitChange(areClientsIdle, CATCH_UP_TIMEOUT);
-        context.await(() -> isDrained(down), LEADER_TIMEOUT);
+        awaitRest(down, LEADER_TIMEOUT);
         awaitGroups(down);
         checkFinalState();
-        context.await(() -> isDrained(down), CLEANUP_TIMEOUT);
+        context.advanceTo(context.time());
+        if (!isDrained(down)) {
+            awaitRest(down, CLEANUP_TIMEOUT);
+        }
+    }
+
+    /** Waits until the cluster is drained, and still is when the messages that the faults delayed have arrived. */
+    private void awaitRest(List<SimServer> down, long timeoutMicros) {
+        long deadline = context.time() + timeoutMicros;
+        do {
+            context.await(() -> isDrained(down), deadline - context.time());
+            context.advanceTo(context.time() + QUIET_PERIOD);
+        } while (!isDrained(down) && context.time() < deadline);
     }
 
     private boolean isDrained(List<SimServer> down) {
