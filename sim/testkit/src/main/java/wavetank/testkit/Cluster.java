@@ -526,10 +526,10 @@ public final class Cluster {
     /**
      * Ends all faults and waits until the cluster is at rest. Call it before asserting on the final state.
      *
-     * <p>It stops the workloads, ends every reversible fault, and starts or resumes every server. It then waits until
-     * publishes in flight and stream moves have completed, every group has a leader, and every replica has caught up.
-     * Finally, it checks the invariants that hold only at rest. It adds no message to any stream, and the test can
-     * continue afterwards.
+     * <p>It stops the workloads, ends every reversible fault, and starts or resumes every server except those that are
+     * down and were {@linkplain #removeServer removed}. It then waits until publishes in flight and stream moves have
+     * completed, every group has a leader, and every replica has caught up, and for one more second. Finally, it checks
+     * the invariants that hold only at rest. It adds no message to any stream, and the test can continue afterwards.
      *
      * @throws InvariantViolationError if a group elects no leader within about 3 min of virtual time, or a replica does not catch
      *     up within 150 s after that

@@ -257,7 +257,7 @@ public final class ClusterHarness {
 
     private void settle() {
         workloads.stop(Optional.empty());
-        convergenceCheck.runAndDrain(workloads::isIdle);
+        convergenceCheck.runAndDrain(workloads::isIdle, clientActions.removalRequests());
         finishInstant();
         LinkConfigurer.apply(scenario().network(), cluster());
     }

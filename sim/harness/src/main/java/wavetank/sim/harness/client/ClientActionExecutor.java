@@ -1,5 +1,6 @@
 package wavetank.sim.harness.client;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import wavetank.core.api.ApiRequest;
@@ -33,6 +34,7 @@ public final class ClientActionExecutor {
     private final SelectorResolver selectors;
     private final RequestClient client;
     private final MessageClient messages;
+    private final List<SimServer> removalRequests = new ArrayList<>();
 
     public ClientActionExecutor(RunContext context, SelectorResolver selectors) {
         this.context = context;
@@ -130,7 +132,13 @@ public final class ClientActionExecutor {
         return call(account, "STREAM.UPDATE." + config.name(), new ApiRequest.StreamUpdate(config, false));
     }
 
+    /** Returns the servers whose removal from the meta group was requested, whether or not it succeeded. */
+    public List<SimServer> removalRequests() {
+        return List.copyOf(removalRequests);
+    }
+
     private ActionOutcome removeServer(SimServer server) {
+        removalRequests.add(server);
         return call(AccountSpec.SYSTEM, "SERVER.REMOVE", new ApiRequest.ServerRemove(server.name(), ""));
     }
 

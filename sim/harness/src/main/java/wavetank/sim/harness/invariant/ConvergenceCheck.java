@@ -65,7 +65,7 @@ public final class ConvergenceCheck {
 
     /** Undoes the faults, waits for the cluster to converge and checks its state. */
     public void run() {
-        List<SimServer> down = undoFaults();
+        List<SimServer> down = undoFaults(List.of());
         awaitGroups(down);
         checkFinalState();
     }
@@ -74,9 +74,14 @@ public final class ConvergenceCheck {
      * Like {@link #run}, for a run that continues or is inspected afterwards. It also waits until the clients are idle,
      * all servers are connected, every stream move has completed, and every replica has applied all that its leader has
      * committed.
+     *
+     * @param decommissioned servers that stay down if they are down and have left the meta group. Started again, such a
+     *     server may rejoin the groups in which it was replaced.
      */
-    public void runAndDrain(BooleanSupplier areClientsIdle) {
-        List<SimServer> down = undoFaults();
+    public void runAndDrain(BooleanSupplier areClientsIdle, List<SimServer> decommissioned) {
+        List<SimServer> down = undoFaults(decommissioned.stream()
+                .filter(server -> !server.isRunning() && wasRemoved(server))
+                .toList());
         // Restarted servers know the streams only after they have replayed the meta log.
         awaitGroup(new GroupRef.Meta(), down);
         context.awaitChange(areClientsIdle, CATCH_UP_TIMEOUT);
@@ -148,7 +153,7 @@ public final class ConvergenceCheck {
     }
 
     /** Undoes the faults and returns the servers that are not required to converge. */
-    private List<SimServer> undoFaults() {
+    private List<SimServer> undoFaults(List<SimServer> staysDown) {
         SettleSpec settle = context.scenario().settle();
         List<SimServer> coreServers =
                 settle.core().map(selectors::resolve).orElse(context.cluster().servers());
@@ -157,6 +162,7 @@ public final class ConvergenceCheck {
                 .toList();
         List<SimServer> down =
                 new ArrayList<>(settle.leaveDown().map(selectors::resolve).orElse(List.of()));
+        down.addAll(staysDown);
         faults.undoAll(excluded, down);
         down.addAll(excluded);
         violationPolicy.jetStreamChecker().exclude(excluded);
