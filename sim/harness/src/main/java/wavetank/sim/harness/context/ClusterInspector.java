@@ -14,6 +14,7 @@ import wavetank.core.meta.MetaState;
 import wavetank.core.meta.StreamAssignment;
 import wavetank.core.raft.RaftMember;
 import wavetank.core.raft.RaftView;
+import wavetank.core.raft.Role;
 import wavetank.core.server.ServerInspector;
 import wavetank.core.stream.StreamNode;
 import wavetank.sim.cluster.ClusterSpec;
@@ -87,6 +88,9 @@ public final class ClusterInspector {
     private boolean canCommit(SimServer leader, @Nullable RaftView view, GroupRef group) {
         if (view == null) {
             return !cluster.clientLinks().isCut(leader.index()) || reachablePeerCount(leader) > 0;
+        }
+        if (view.role() != Role.LEADER) {
+            return false; // The state machine has not been told yet that it no longer leads.
         }
         int voters = 0;
         for (long peers = view.peers(); peers != 0 && voters < view.quorumSize(); peers &= peers - 1) {
