@@ -24,11 +24,12 @@ import wavetank.sim.architecture.cycle.ParentPackageUser;
 final class SimArchitectureTest {
     private static final String CLI = "wavetank.sim.cli";
     private static final String SERVE = "wavetank.sim.serve";
+    private static final String TESTKIT = "wavetank.testkit";
 
     private static final JavaClasses SIM = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
             .withImportOption(location -> !location.contains("-tests.jar"))
-            .importPackages("wavetank.sim");
+            .importPackages("wavetank.sim", TESTKIT);
 
     /** All packages except those that do I/O with the outside world. */
     private static final JavaClasses DETERMINISTIC =
@@ -98,6 +99,10 @@ final class SimArchitectureTest {
                 "sim.explain",
                 "sim.trace",
                 "sim.wire");
+        List<String> testkitDependencies = concat(
+                core, "sim.loop", "sim.net", "sim.json", "sim.gocompat", "sim.cluster", "sim.check", "sim.model", "sim.harness");
+        allow(layers, "testkit", testkitDependencies);
+        allow(layers, "testkit.scenario", concat(runDependencies, "sim.run", "sim.importer", "testkit"));
         allow(layers, "sim.run", runDependencies);
         allow(layers, "sim.shell", concat(runDependencies, "sim.run"));
         allow(layers, "sim.serve", concat(runDependencies, "sim.run"));
@@ -157,11 +162,17 @@ final class SimArchitectureTest {
         rule.check(DETERMINISTIC);
     }
 
+    @Test
+    void rulesCoverTheTestKit() {
+        assertThat(DETERMINISTIC).extracting(JavaClass::getPackageName).contains(TESTKIT, TESTKIT + ".scenario");
+    }
+
     static Stream<Arguments> layerViolations() {
         return Stream.of(
                 Arguments.of("wavetank.sim.natscli", LayerViolations.EngineUser.class),
                 Arguments.of("wavetank.sim.run", LayerViolations.CliUser.class),
                 Arguments.of("wavetank.sim.scenario", LayerViolations.EngineUser.class),
+                Arguments.of(TESTKIT, LayerViolations.CliUser.class),
                 Arguments.of("wavetank.sim.loop", LayerViolations.CliUser.class));
     }
 
