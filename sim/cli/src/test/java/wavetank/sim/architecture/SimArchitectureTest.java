@@ -83,7 +83,7 @@ final class SimArchitectureTest {
         allow(layers, "sim.check", concat(core, "sim.json", "sim.gocompat", "sim.cluster"));
         allow(layers, "sim.trace", concat(core, "sim.cluster"));
         allow(layers, "sim.conformance", concat(core, "sim.loop", "sim.json", "sim.gocompat", "sim.cluster"));
-        allow(layers, "sim.explain", concat(core, "sim.loop", "sim.natscli", "sim.model", "sim.cluster"));
+        allow(layers, "sim.explain", concat(core, "sim.loop", "sim.natscli", "sim.model", "sim.scenario", "sim.cluster"));
         List<String> runDependencies = concat(
                 core,
                 "sim.loop",
