@@ -78,7 +78,19 @@
           </dependencySourceIncludes>
           <sourceFileIncludes>
             <include>wavetank/testkit/*.java</include>
-            <include>wavetank/core/api/**/*.java</include>
+            <include>wavetank/core/api/Advisory.java</include>
+            <include>wavetank/core/api/AccountLimits*.java</include>
+            <include>wavetank/core/api/common/ClientInfo.java</include>
+            <include>wavetank/core/api/common/ClusterInfo.java</include>
+            <include>wavetank/core/api/common/Headers.java</include>
+            <include>wavetank/core/api/common/PeerInfo.java</include>
+            <include>wavetank/core/api/common/Placement.java</include>
+            <include>wavetank/core/api/consumer/*.java</include>
+            <include>wavetank/core/api/stream/*.java</include>
+            <include>wavetank/core/api/subject/SubjectTransform.java</include>
+            <include>wavetank/sim/check/Invariant.java</include>
+            <include>wavetank/sim/model/FaultOptions.java</include>
+            <include>wavetank/sim/model/topology/*Profile.java</include>
           </sourceFileIncludes>
         </configuration>
       </plugin>

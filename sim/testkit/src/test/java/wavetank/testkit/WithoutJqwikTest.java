@@ -30,7 +30,8 @@ final class WithoutJqwikTest {
     public static final class ClusterUser implements Runnable {
         @Override
         public void run() {
-            Cluster cluster = Cluster.builder().topology(ClusterTopology.ofServers(3)).build();
+            Cluster cluster =
+                    Cluster.builder().topology(ClusterTopology.ofServers(3)).build();
             StreamHandle orders = cluster.addStream("ORDERS", 3, "orders.>");
             cluster.start(Workload.publish("orders.new").ratePerSecond(1));
             cluster.run(FaultSchedule.of(ClusterAction.kill(Target.leaderOf(GroupTarget.stream("ORDERS")))));

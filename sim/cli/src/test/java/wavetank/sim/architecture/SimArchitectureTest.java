@@ -83,7 +83,10 @@ final class SimArchitectureTest {
         allow(layers, "sim.check", concat(core, "sim.json", "sim.gocompat", "sim.cluster"));
         allow(layers, "sim.trace", concat(core, "sim.cluster"));
         allow(layers, "sim.conformance", concat(core, "sim.loop", "sim.json", "sim.gocompat", "sim.cluster"));
-        allow(layers, "sim.explain", concat(core, "sim.loop", "sim.natscli", "sim.model", "sim.scenario", "sim.cluster"));
+        allow(
+                layers,
+                "sim.explain",
+                concat(core, "sim.loop", "sim.natscli", "sim.model", "sim.scenario", "sim.cluster"));
         List<String> runDependencies = concat(
                 core,
                 "sim.loop",
@@ -100,7 +103,15 @@ final class SimArchitectureTest {
                 "sim.trace",
                 "sim.wire");
         List<String> testkitDependencies = concat(
-                core, "sim.loop", "sim.net", "sim.json", "sim.gocompat", "sim.cluster", "sim.check", "sim.model", "sim.harness");
+                core,
+                "sim.loop",
+                "sim.net",
+                "sim.json",
+                "sim.gocompat",
+                "sim.cluster",
+                "sim.check",
+                "sim.model",
+                "sim.harness");
         allow(layers, "testkit", testkitDependencies);
         allow(layers, "testkit.scenario", concat(runDependencies, "sim.run", "sim.importer", "testkit"));
         allow(layers, "sim.run", runDependencies);

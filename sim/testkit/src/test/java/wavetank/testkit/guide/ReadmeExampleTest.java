@@ -15,7 +15,8 @@ import wavetank.testkit.StreamHandle;
 
 /** Runs the Java example of the README. */
 final class ReadmeExampleTest {
-    private static final Path SOURCE = Path.of("sim/testkit/src/test/java/wavetank/testkit/guide/ReadmeExampleTest.java");
+    private static final Path SOURCE =
+            Path.of("sim/testkit/src/test/java/wavetank/testkit/guide/ReadmeExampleTest.java");
 
     @Property(tries = 200)
     void acknowledgedMessageSurvivesLeaderFailure(@ForAll long seed) {
