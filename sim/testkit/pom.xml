@@ -76,6 +76,13 @@
           <dependencySourceIncludes>
             <include>io.github.wavetank:*</include>
           </dependencySourceIncludes>
+          <additionalDependencies>
+            <dependency>
+              <groupId>io.soabase.record-builder</groupId>
+              <artifactId>record-builder-core</artifactId>
+              <version>${record-builder.version}</version>
+            </dependency>
+          </additionalDependencies>
           <sourceFileIncludes>
             <include>wavetank/testkit/*.java</include>
             <include>wavetank/core/api/Advisory.java</include>

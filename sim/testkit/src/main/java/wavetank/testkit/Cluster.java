@@ -422,6 +422,18 @@ public final class Cluster {
     }
 
     /**
+     * Like {@link #perform}, but skips an action that does not apply and tolerates a failed request. Use it to start a
+     * generated fault and to continue the test while the fault lasts.
+     *
+     * @param action the action
+     * @return whether the action applied, even if its request failed
+     * @throws IllegalArgumentException if the action names an unknown server, cluster, tag, stream or consumer
+     */
+    public boolean tryPerform(ClusterAction action) {
+        return new ActionRunner(driver).performOrSkip(requireNonNull(action, "action"));
+    }
+
+    /**
      * Performs the steps of a schedule in order, each after its delay, and then runs until every fault that has a
      * {@linkplain ClusterAction#duration duration} has ended. It does not wait for the cluster to recover; call
      * {@link #healAndSettle()} for that.

@@ -14,7 +14,6 @@ import wavetank.testkit.Cluster;
 import wavetank.testkit.ClusterAction;
 import wavetank.testkit.ClusterClient;
 import wavetank.testkit.ClusterDomain;
-import wavetank.testkit.FaultSchedule;
 import wavetank.testkit.JetStreamException;
 import wavetank.testkit.StreamHandle;
 
@@ -27,7 +26,7 @@ final class RetryPolicyExampleTest {
 
         int acknowledged = 0;
         for (int i = 0; i < faults.size(); i++) {
-            cluster.run(FaultSchedule.of(faults.get(i))); // starts a fault, which lasts up to 30 s
+            cluster.tryPerform(faults.get(i)); // starts a fault, which lasts up to 30 s
             if (publishWithRetries(cluster, "order-" + i)) {
                 acknowledged++;
             }
