@@ -76,6 +76,8 @@
           <dependencySourceIncludes>
             <include>io.github.wavetank:*</include>
           </dependencySourceIncludes>
+          <!-- All other types come from class files. Javadoc 17 fails on the source of an undocumented record with nested types. -->
+          <additionalOptions>-sourcepath '${project.build.sourceDirectory}'</additionalOptions>
           <additionalDependencies>
             <dependency>
               <groupId>io.soabase.record-builder</groupId>
