@@ -14,6 +14,14 @@
   <dependencies>
     <dependency>
       <groupId>io.github.wavetank</groupId>
+      <artifactId>wavetank-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.github.wavetank</groupId>
+      <artifactId>wavetank-engine</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.github.wavetank</groupId>
       <artifactId>wavetank-harness</artifactId>
     </dependency>
     <dependency>
@@ -71,7 +79,7 @@
       <plugin>
         <artifactId>maven-javadoc-plugin</artifactId>
         <configuration>
-          <!-- The types of other modules that appear in the kit's API are documented with it. -->
+          <!-- The types of direct dependencies that appear in the kit's API are documented with it. -->
           <includeDependencySources>true</includeDependencySources>
           <dependencySourceIncludes>
             <include>io.github.wavetank:*</include>

@@ -18,6 +18,11 @@ import org.junit.jupiter.api.Test;
 final class RepositoryLayoutTest {
     private static final int MAX_CLASSES_PER_PACKAGE = 30;
 
+    /** The test kit has up to 40 public types in one package, and its helpers can be hidden only in that package. */
+    private static final Path TESTKIT_PACKAGE = Path.of("sim/testkit/src/main/java/wavetank/testkit");
+
+    private static final int MAX_CLASSES_IN_TESTKIT = 55;
+
     /** Matches a relative Markdown link; group 1 is the path without its fragment. */
     private static final Pattern LINK = Pattern.compile("]\\(([\\w./-]+)(?:#[\\w-]+)?\\)");
 
@@ -27,7 +32,8 @@ final class RepositoryLayoutTest {
                 .isNotEmpty()
                 .allSatisfy((directory, files) -> assertThat(files.size())
                         .as("classes in %s", directory)
-                        .isLessThanOrEqualTo(MAX_CLASSES_PER_PACKAGE));
+                        .isLessThanOrEqualTo(
+                                directory.equals(TESTKIT_PACKAGE) ? MAX_CLASSES_IN_TESTKIT : MAX_CLASSES_PER_PACKAGE));
     }
 
     @Test
