@@ -7,8 +7,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import wavetank.core.kernel.Micros;
 import wavetank.sim.model.text.DurationFormat;
 
 /** Validates the arguments of public methods. Each message names the parameter and the values that it accepts. */
@@ -46,7 +46,11 @@ final class Arguments {
         if (requireNonNull(duration, name).compareTo(MAX_DURATION) > 0 || duration.compareTo(MIN_DURATION) < 0) {
             throw new IllegalArgumentException(name + " must not exceed 100 years, but is " + duration);
         }
-        return TimeUnit.MICROSECONDS.convert(duration);
+        return toMicros(duration);
+    }
+
+    private static long toMicros(Duration duration) {
+        return duration.toSeconds() * Micros.SECOND + duration.toNanosPart() / Micros.NANOS_PER_MICRO;
     }
 
     static Duration duration(long micros) {
@@ -55,7 +59,7 @@ final class Arguments {
 
     /** Formats a duration as in a scenario file, such as {@code 250ms} or {@code 1m30s}. */
     static String format(Duration duration) {
-        return DurationFormat.formatCompact(TimeUnit.MICROSECONDS.convert(duration));
+        return DurationFormat.formatCompact(toMicros(duration));
     }
 
     /** Requires two non-negative durations, of which {@code max} is not the shorter. */

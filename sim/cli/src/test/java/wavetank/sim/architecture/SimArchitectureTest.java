@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import wavetank.architecture.DeterminismRules;
 import wavetank.architecture.PackageRules;
 import wavetank.sim.architecture.cycle.ParentPackageUser;
+import wavetank.testkit.FaultScheduleArbitrary;
 
 final class SimArchitectureTest {
     private static final String CLI = "wavetank.sim.cli";
@@ -146,7 +147,6 @@ final class SimArchitectureTest {
 
     static Stream<ArchRule> rulesForAll() {
         return Stream.of(
-                DeterminismRules.noRandomGenerator(),
                 DeterminismRules.noHashOrder(),
                 DeterminismRules.noDefaultLocale(),
                 PackageRules.layers(LAYERS),
@@ -171,6 +171,18 @@ final class SimArchitectureTest {
     @MethodSource("rulesForDeterministicCode")
     void deterministicPackagesFollowRule(ArchRule rule) {
         rule.check(DETERMINISTIC);
+    }
+
+    /** The schedule generator may draw from the seeded generator that jqwik passes to it, but must not create one. */
+    @Test
+    void noPackageHasItsOwnRandomGenerator() {
+        DescribedPredicate<JavaClass> generator = JavaClass.Predicates.equivalentTo(FaultScheduleArbitrary.class);
+        DeterminismRules.noRandomGenerator().check(SIM.that(DescribedPredicate.not(generator)));
+        assertThat(DeterminismRules.noRandomGenerator()
+                        .evaluate(SIM.that(generator))
+                        .getFailureReport()
+                        .getDetails())
+                .allMatch(access -> access.contains("calls method <java.util.Random.next"));
     }
 
     @Test

@@ -15,8 +15,8 @@ final class ScenarioFileExampleTest {
     @Property(tries = 3)
     void reportShowsTheNewLeader(@ForAll long seed) {
         Cluster cluster = SOURCE.seed(seed).start(); // servers, streams and consumers, without the timeline
-        String leader = cluster.stream("ORDERS").stepDown();
-        assertThat(NatsCommands.on(cluster).run("nats stream info ORDERS").stdout())
+        String leader = cluster.stream("ORDERS_0").stepDown();
+        assertThat(NatsCommands.on(cluster).run("nats stream info ORDERS_0").stdout())
                 .contains("Leader: " + leader);
     }
 }
