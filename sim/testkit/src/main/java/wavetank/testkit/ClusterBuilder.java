@@ -303,6 +303,9 @@ public final class ClusterBuilder {
      * Sends Raft messages as datagrams instead of over TCP, so that they can be lost, duplicated and reordered. Real
      * servers never see such a network; use it to test the Raft protocol itself.
      *
+     * <p>The NATS protocol relies on ordered delivery: a late heartbeat makes a follower remove newer entries that it
+     * has already acknowledged. Reordering can therefore break quorum commit ({@link Invariant#S6}).
+     *
      * @param duplicateProbability the probability that a message arrives twice, from 0 to 1
      * @param reorderProbability the probability that later messages can overtake a message, from 0 to 1
      * @return this builder

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * A deliberate bug, injected by replacing lines in the source of {@code core} classes. The modified classes are
  * compiled in memory and loaded with a second copy of the project, so production code needs no test hooks.
  */
-final class Mutant {
+public final class Mutant {
     private static final Path SOURCES = Path.of("core/src/main/java");
     private static final String CORE = "wavetank.core.";
 
@@ -44,7 +44,7 @@ final class Mutant {
      * Replaces text that must occur exactly once in the class. The name is relative to {@code wavetank.core}; a name
      * without a package refers to {@code core.raft}.
      */
-    Mutant with(String className, String original, String replacement) {
+    public Mutant with(String className, String original, String replacement) {
         String name = CORE + (className.contains(".") ? "" : "raft.") + className;
         String source = sources.computeIfAbsent(name, Mutant::source);
         Matcher matcher = whitespaceInsensitivePattern(original).matcher(source);
@@ -73,7 +73,7 @@ final class Mutant {
     }
 
     /** Compiles the mutant and returns a class loader that contains it. */
-    ClassLoader loader() {
+    public ClassLoader loader() {
         return new Loader(compile());
     }
 
