@@ -14,12 +14,13 @@ import wavetank.testkit.StreamHandle;
  * creates an R3 stream, publishes a message, kills the stream leader and waits for the next one. All invariants are
  * checked.
  *
- * <p>A try runs most of the simulator's code, but each method only a few times, so the JIT compiler needs a long warm-up.
+ * <p>A try runs most of the simulator's code, but each method only a few times, so the JIT compiler needs a long warm-up:
+ * about 30,000 tries. On a loaded machine, add warm-up iterations until the rate stops rising.
  *
  * <p>Target: 1,140 tries per second.
  */
 @Fork(1)
-@Warmup(iterations = 10, time = 4)
+@Warmup(iterations = 10, time = 5)
 @Measurement(iterations = 5, time = 2)
 public class PropertyTryBench extends BenchmarkDefaults {
     private long seed;
