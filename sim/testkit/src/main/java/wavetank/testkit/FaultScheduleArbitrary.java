@@ -249,8 +249,10 @@ public final class FaultScheduleArbitrary implements Arbitrary<FaultSchedule> {
     /**
      * Enables the operator actions that change the members of a group: {@code SCALE}, {@code MOVE},
      * {@code REMOVE_PEER}, {@code REMOVE_SERVER} and {@code ADD_SERVER}. nats-server has known defects in membership
-     * changes that overlap with faults, which the kit reports as anomalies. An operator can also discard data, for
-     * example by removing the server that holds the only replica of a stream.
+     * changes that overlap with faults, which the kit reports as anomalies. An operator can also discard data:
+     * removing the server that holds the only replica of a stream, or replacing replicas faster than they catch up, loses
+     * acknowledged messages. The kit reports that as a violation, which {@link ClusterBuilder#allow} does not accept. To
+     * make it rare, exclude {@code SCALE} and {@code REMOVE_SERVER} or lengthen the delays.
      *
      * @return a copy with these kinds
      */

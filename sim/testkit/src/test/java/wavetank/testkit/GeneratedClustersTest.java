@@ -88,6 +88,26 @@ class GeneratedClustersTest {
         Statistics.coverage(coverage -> coverage.check(true).percentage(percent -> percent > 30));
     }
 
+    /** A purge moves only the leader's position, so the next leader starts below the purged messages. */
+    @Example
+    void purgeOfUndeliveredMessagesIsNoAckFloorRegression() {
+        Cluster cluster = Cluster.builder().servers(3).seed(1).build();
+        StreamHandle orders = cluster.addStream("ORDERS", 3, "orders.>");
+        ConsumerHandle worker = orders.addConsumer("WORKER");
+        String first = worker.leader().orElseThrow();
+        String second = worker.followers().get(0);
+        for (int i = 0; i < 3; i++) {
+            cluster.publish("orders.new", new byte[16]);
+        }
+        orders.purge();
+        cluster.runFor(Duration.ofSeconds(2));
+        for (String next : List.of(second, first, second)) {
+            worker.stepDown(next);
+            cluster.runFor(Duration.ofSeconds(2));
+        }
+        assertThat(cluster.anomalies()).isEmpty();
+    }
+
     @Example
     void domainPrintsOnlyChangedSettings() {
         StreamConfig config =

@@ -112,7 +112,7 @@ final class ConsumerInvariants implements ClusterObserver {
                     || state.ackFloorConsumerSeq() < history.consumerAckFloor;
             if (hasRegressed
                     && !(streams.hasRemovals(node.account(), node.stream())
-                            && isFullyAckedUpTo(state, history.streamAckFloor))) {
+                            && isFullyAckedUpTo(node, history.streamAckFloor))) {
                 report(
                         Invariant.C1,
                         group,
@@ -130,12 +130,15 @@ final class ConsumerInvariants implements ClusterObserver {
     }
 
     /**
-     * Returns whether all messages up to the given sequence were delivered and none of them is pending. A purge
-     * advances the ack floor only on the leader, so the next leader may have a lower ack floor even though it has
-     * applied all acknowledgments.
+     * Returns whether all messages up to the given sequence were delivered or removed, and none of them is pending. A
+     * purge advances the delivered sequence and the ack floor only on the leader, so the next leader may have a lower
+     * ack floor even though it has applied all acknowledgments.
      */
-    private static boolean isFullyAckedUpTo(ConsumerState state, long upTo) {
-        return state.deliveredStreamSeq() >= upTo
+    private boolean isFullyAckedUpTo(ConsumerNode node, long upTo) {
+        ConsumerState state = node.state();
+        boolean areRemoved = replicas.streamReplicas(node.account(), node.stream()).stream()
+                .anyMatch(replica -> replica.node().store().firstSeq() > upTo);
+        return (state.deliveredStreamSeq() >= upTo || areRemoved)
                 && state.pending()
                         .subMap(Math.min(state.ackFloorStreamSeq(), upTo) + 1, upTo + 1)
                         .isEmpty();
