@@ -20,7 +20,6 @@ import wavetank.sim.model.topology.Topology;
 import wavetank.sim.scenario.phrase.NameParser;
 import wavetank.sim.scenario.phrase.SelectorParser;
 import wavetank.sim.scenario.yaml.InputLine;
-import wavetank.sim.scenario.yaml.Key;
 import wavetank.sim.scenario.yaml.NameKind;
 import wavetank.sim.scenario.yaml.YamlNode;
 
@@ -102,11 +101,11 @@ public final class ActionLineParser {
         return verbs;
     }
 
-    /** Returns the description of an action, or empty if the verb is not an action. */
+    /** Returns the first sentence of an action's description, or empty if the verb is not an action. */
     public static Optional<String> describe(String verb) {
         return ActionParser.ALL.stream()
                 .filter(key -> key.name().equals(verb))
-                .map(Key::description)
+                .map(key -> key.description().replaceFirst("(?<=\\.) .*", ""))
                 .findFirst();
     }
 

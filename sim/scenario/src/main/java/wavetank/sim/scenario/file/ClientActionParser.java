@@ -131,7 +131,7 @@ final class ClientActionParser {
                     List.of(STREAM, SEQUENCE)),
             action(
                     "scale",
-                    "Changes the number of replicas, without waiting for new ones to catch up.",
+                    "Changes the number of replicas. Does not wait for new ones to catch up.",
                     fields -> new ClientAction.ScaleStream(fields.get(STREAM), fields.get(REPLICAS)),
                     List.of(STREAM, REPLICAS)),
             action(

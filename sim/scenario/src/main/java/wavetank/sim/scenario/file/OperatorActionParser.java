@@ -78,7 +78,7 @@ final class OperatorActionParser {
             Key.optional(
                     "settle",
                     NodeParsers.of(OperatorActionParser::settle, new NodeSchema.YesNo()),
-                    "With yes, stops the workloads, reverts all faults and waits until the cluster has converged."),
+                    "Stops the workloads, reverts all faults and waits for convergence. The value must be yes."),
             Key.optional("mark", NodeParsers.map(NodeParsers.text(), Action.Mark::new), "Prints a line in the output."),
             Key.optional("wait", NodeParsers.map(CommonParsers.DURATION, Action.Wait::new), "Advances virtual time."));
 

@@ -66,6 +66,11 @@ class ActionLineParserTest {
                 "api $JS.API.STREAM.INFO.ORDERS {\"deleted_details\": true}; {api: {subject: $JS.API.STREAM.INFO.ORDERS, body: '{\"deleted_details\": true}'}}",
                 "explain placement --replicas 3; {explain: placement --replicas 3}",
                 "stop workload; {stop workload: all}",
+                "settle; {settle: yes}",
+                "add stream S --replicas 3 --subjects s.>; {add stream: {name: S, replicas: 3, subjects: s.>}}",
+                "publish orders.new --payload hello --connect-to n1-c1; {publish: {to: orders.new, payload: hello, connect to: n1-c1}}",
+                "fetch ORDERS > NEW --batch 5; {fetch: {consumer: ORDERS > NEW, batch: 5}}",
+                "transfer leadership meta --to n1-c1; {transfer leadership: {group: meta, to: n1-c1}}",
                 "mark here --we are; {mark: here --we are}",
             })
     void parsesLikeTheEquivalentFileEntry(String line, String entry) {
