@@ -158,6 +158,8 @@ final class PhrasePattern<T> {
 
     private static double substitutionCost(String a, String b) {
         int distance = SpellingSuggester.editDistance(a, b);
-        return 1.2 * distance / Math.max(a.length(), b.length());
+        double difference = (double) distance / Math.max(a.length(), b.length());
+        // Words that differ in most letters are unrelated, however many letters they happen to share.
+        return 1.2 * (difference > 0.7 ? 1 : difference);
     }
 }

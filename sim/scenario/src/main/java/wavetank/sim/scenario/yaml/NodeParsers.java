@@ -86,7 +86,9 @@ public final class NodeParsers {
         String text = value.text();
         Long n = Longs.tryParse(text.startsWith("+") ? text.substring(1) : text);
         if (n == null || n < min || n > max) {
-            String bounds = max >= Integer.MAX_VALUE ? "of at least " + min : "from " + min + " to " + max;
+            String bounds = max >= Integer.MAX_VALUE && min > Integer.MIN_VALUE
+                    ? "of at least " + min
+                    : "from " + min + " to " + max;
             throw value.error("invalid number '" + text + "': expected an integer " + bounds);
         }
         return n;
