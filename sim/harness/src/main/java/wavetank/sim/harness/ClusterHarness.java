@@ -248,6 +248,9 @@ public final class ClusterHarness {
 
     private ActionOutcome executeClientAction(ClientAction action) throws NotApplicableException {
         ActionOutcome outcome = clientActions.execute(action);
+        if (outcome instanceof ActionOutcome.Published) {
+            workloads.countSinglePublish();
+        }
         finishInstant();
         if (outcome instanceof ActionOutcome.Failure) {
             log(action.text() + " failed: " + outcome.text());

@@ -233,6 +233,7 @@ final class ClusterExportTest {
                         80)
                 .shrink(yaml);
 
+        assertThat(Replay.of(yaml).result().acked()).isEqualTo(2);
         assertThat(failure.descriptions()).containsExactly("UNMET lost: 0");
         assertThat(Replay.of(shrunk).unmet()).containsExactly("lost: 0");
         assertThat(shrunk).contains("add stream", "power off").doesNotContain("OTHER", "transfer leadership");

@@ -15,6 +15,7 @@ public final class WorkloadManager {
     private final List<WorkloadDriver> drivers = new ArrayList<>();
     private final List<PublishWorkload> publishers = new ArrayList<>();
     private final List<ConsumeWorkload> consumers = new ArrayList<>();
+    private long ackedSinglePublishes;
 
     public WorkloadManager(RunContext context) {
         this.context = context;
@@ -120,8 +121,15 @@ public final class WorkloadManager {
         return publishers;
     }
 
+    /** Counts the acknowledgment of a {@code publish} action, which belongs to no workload. */
+    public void countSinglePublish() {
+        ackedSinglePublishes++;
+    }
+
+    /** Returns the number of acknowledged publishes of all workloads and {@code publish} actions. */
     public long ackedCount() {
-        return publishers.stream().mapToLong(PublishWorkload::ackedCount).sum();
+        return ackedSinglePublishes
+                + publishers.stream().mapToLong(PublishWorkload::ackedCount).sum();
     }
 
     public long errorCount() {

@@ -145,7 +145,7 @@ final class StreamSpecWriter {
                 .flag("headers_only", republish.headersOnly());
     }
 
-    static YamlMap placement(Placement placement) {
+    private static YamlMap placement(Placement placement) {
         return new YamlMap()
                 .string("cluster", placement.cluster(), "")
                 .strings("tags", placement.tags())

@@ -114,7 +114,7 @@ final class StreamSpecParser {
             "Tags that the servers must have.");
     private static final Key<String> PLACEMENT_PREFERRED =
             Key.optional("preferred", TEXT, "Preferred leader. Servers accept it only in a step-down.");
-    static final NodeParser<Placement> PLACEMENT = MapParser.of(
+    private static final NodeParser<Placement> PLACEMENT = MapParser.of(
             fields -> new Placement(
                     fields.get(PLACEMENT_CLUSTER, ""),
                     fields.get(PLACEMENT_TAGS, List.of()),
