@@ -224,6 +224,15 @@ class ClusterActionTest {
     }
 
     @Test
+    void streamStaysKnownWhileAllServersRestart() {
+        Cluster cluster = clusterWithOrders(ClusterTopology.ofServers(3));
+        cluster.runFor(ofSeconds(1));
+        cluster.perform(ClusterAction.restart(Target.all()));
+        assertThat(cluster.tryRunUntil(() -> cluster.streams().isEmpty(), ofSeconds(20)))
+                .isFalse();
+    }
+
+    @Test
     void settlingWaitsForHealedLinks() {
         Cluster cluster = Cluster.builder()
                 .topology(ClusterTopology.supercluster(2, 3))

@@ -21,6 +21,7 @@ import wavetank.sim.cluster.ClusterSpec;
 import wavetank.sim.cluster.MetaGroupFaults;
 import wavetank.sim.cluster.SimCluster;
 import wavetank.sim.cluster.SimServer;
+import wavetank.sim.cluster.host.ServerState;
 import wavetank.sim.model.GroupRef;
 import wavetank.sim.model.Scenario;
 import wavetank.sim.model.topology.AccountSpec;
@@ -86,7 +87,9 @@ public final class ClusterInspector {
     }
 
     private boolean canCommit(SimServer leader, @Nullable RaftView view, GroupRef group) {
-        if (view == null) {
+        if (view == null && leader.state() == ServerState.STOPPING) {
+            return false; // The server has shut JetStream down, which is why the group looks unreplicated.
+        } else if (view == null) {
             return !cluster.clientLinks().isCut(leader.index()) || reachablePeerCount(leader) > 0;
         }
         if (view.role() != Role.LEADER) {
