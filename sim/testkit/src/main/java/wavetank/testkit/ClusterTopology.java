@@ -90,7 +90,7 @@ public final class ClusterTopology {
     public ClusterTopology withCluster(String name, int servers) {
         Arguments.requireServerName(name, "name");
         Arguments.requireAtLeast(servers, 1, "servers");
-        Arguments.requireRange((long) size() + servers, 1, SimCluster.MAX_SERVERS, "the total number of servers");
+        Arguments.requireRange((double) size() + servers, 1, SimCluster.MAX_SERVERS, "the total number of servers");
         if (clusterNames().stream().anyMatch(name::equalsIgnoreCase)) {
             throw new IllegalArgumentException(
                     "cluster '" + name + "' already exists; the clusters are " + String.join(", ", clusterNames()));

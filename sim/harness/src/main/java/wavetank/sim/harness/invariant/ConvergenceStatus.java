@@ -108,6 +108,7 @@ public final class ConvergenceStatus {
     }
 
     /** Describes the first difference between two stores that the entries yet to be applied cannot explain. */
+    @SuppressWarnings("ReferenceEquality") // replicas usually share a message, which makes comparing it unnecessary
     private static @Nullable String difference(StreamStore follower, StreamStore leader, boolean hasAppliedAll) {
         long first = Math.max(1, Math.min(firstStored(follower), firstStored(leader)));
         long last = Math.max(follower.lastSeq(), leader.lastSeq());

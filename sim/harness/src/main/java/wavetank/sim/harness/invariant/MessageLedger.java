@@ -1,6 +1,7 @@
 package wavetank.sim.harness.invariant;
 
 import it.unimi.dsi.fastutil.longs.Long2ObjectOpenHashMap;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -222,7 +223,7 @@ public final class MessageLedger implements ClusterObserver {
     }
 
     private static String identity(StreamAssignment stream) {
-        return stream.account() + " > " + stream.name() + " " + stream.created().getEpochSecond() + "."
-                + stream.created().getNano();
+        Instant created = stream.created();
+        return stream.account() + " > " + stream.name() + " " + created.getEpochSecond() + "." + created.getNano();
     }
 }

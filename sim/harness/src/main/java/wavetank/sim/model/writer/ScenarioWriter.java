@@ -57,7 +57,7 @@ public final class ScenarioWriter {
         return TopologyWriter.formatServersAndAccounts(scenario);
     }
 
-    /** Formats an entry of the {@code faults} list on one line, such as <code>{at: 10s, kill: n1, for: 5s}</code>. */
+    /** Formats an entry of the {@code faults:} list on one line, such as <code>{at: 10s, kill: n1, for: 5s}</code>. */
     public static String formatFault(TimelineEntry fault) {
         return entry(fault, AccountSpec.APP).flow();
     }

@@ -26,7 +26,7 @@ final class StreamSpecWriter {
 
     private StreamSpecWriter() {}
 
-    /** Formats an item of the {@code streams} list. */
+    /** Formats an item of the {@code streams:} list. */
     static String formatItem(StreamSpec stream, String defaultAccount, CommentSource comments) {
         YamlMap map = new YamlMap()
                 .string("account", stream.account(), defaultAccount)

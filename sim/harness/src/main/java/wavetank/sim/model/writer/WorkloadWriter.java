@@ -25,7 +25,7 @@ final class WorkloadWriter {
 
     private WorkloadWriter() {}
 
-    /** Formats the {@code workload} section, without the names that the parser would generate anyway. */
+    /** Formats the {@code workload:} section, without the names that the parser would generate anyway. */
     static String formatSection(List<WorkloadSpec> workloads, String defaultAccount) {
         StringBuilder text = new StringBuilder(workloads.isEmpty() ? "" : "workload:\n");
         Set<String> earlierNames = new TreeSet<>();
