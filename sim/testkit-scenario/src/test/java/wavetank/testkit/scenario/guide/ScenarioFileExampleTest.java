@@ -16,6 +16,7 @@ final class ScenarioFileExampleTest {
     void reportShowsTheNewLeader(@ForAll long seed) {
         Cluster cluster = SOURCE.seed(seed).start(); // servers, streams and consumers, without the timeline
         String leader = cluster.stream("ORDERS_0").stepDown();
+        cluster.healAndSettle(); // until then, a replica may not know the new leader
         assertThat(NatsCommands.on(cluster).run("nats stream info ORDERS_0").stdout())
                 .contains("Leader: " + leader);
     }
