@@ -122,7 +122,10 @@ public final class Cluster {
                 driver.inspector().replicaCountOn(server));
     }
 
-    /** {@return the meta group, the Raft group of all servers that assigns streams and consumers to them} */
+    /**
+     * {@return the meta group, the Raft group of all servers that assigns streams and consumers to them} A standalone
+     * server has no meta group; the handle then shows that server as the leader and only peer.
+     */
     public GroupHandle meta() {
         return new GroupHandle(driver, new GroupRef.Meta());
     }
@@ -489,9 +492,12 @@ public final class Cluster {
      *
      * @param server the name of the server
      * @throws JetStreamException if the request fails
+     * @throws IllegalStateException if the only server is standalone
      */
     public void removeServer(String server) {
-        driver.perform(new ClientAction.RemoveServer(driver.catalog().selector(server)));
+        ClientAction removal = new ClientAction.RemoveServer(driver.catalog().selector(server));
+        driver.catalog().requireClustered("remove " + server);
+        driver.perform(removal);
     }
 
     // ---- time
@@ -542,6 +548,9 @@ public final class Cluster {
      * down and were {@linkplain #removeServer removed}. It then waits until publishes in flight and stream moves have
      * completed, every group has a leader, and every replica has caught up, and for one more second. Finally, it checks
      * the invariants that hold only at rest. It adds no message to any stream, and the test can continue afterwards.
+     *
+     * <p>It does not wait for redeliveries or periodic cleanup. As in NATS, a work-queue or interest stream can keep a
+     * message that was acknowledged while the stream had no leader until its next retention check, up to 150 s later.
      *
      * @throws InvariantViolationError if a group elects no leader within about 3 min of virtual time, or a replica does not catch
      *     up within 150 s after that

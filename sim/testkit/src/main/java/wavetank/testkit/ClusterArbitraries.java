@@ -54,7 +54,8 @@ public final class ClusterArbitraries {
 
     /**
      * Generates schedules of faults that fit any cluster. By default, they contain no publishes and no fault that
-     * destroys storage.
+     * destroys storage. They can still cause an anomaly: a restart empties a stream with memory storage, and a fault
+     * during a move can leave a replica with a stale peer set. See {@link ClusterBuilder#allow}.
      *
      * @return a generator with options for the size, timing and content of the schedules
      */

@@ -86,8 +86,16 @@ final class ClusterCatalog {
             String reason = max < servers
                     ? "JetStream allows at most " + max
                     : name + " has " + servers + (servers == 1 ? " server" : " servers");
-            throw new IllegalArgumentException(
-                    "replicas must be between 1 and " + max + " (" + reason + "), but is " + replicas);
+            String range = max == 1 ? "1" : "between 1 and " + max;
+            throw new IllegalArgumentException("replicas must be " + range + " (" + reason + "), but is " + replicas);
+        }
+    }
+
+    /** Rejects a request that only a meta leader answers, and that would therefore time out on a standalone server. */
+    void requireClustered(String operation) {
+        if (cluster.servers().size() == 1) {
+            throw new IllegalStateException(
+                    "cannot " + operation + ": a standalone server has no meta group; use at least 2 servers");
         }
     }
 

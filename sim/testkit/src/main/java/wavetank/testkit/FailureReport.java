@@ -27,7 +27,7 @@ final class FailureReport {
     private static final int MAX_EVENTS = 15;
 
     private static final String EXPORT_HINT =
-            "To replay this run, save cluster.toScenario() to a file and pass the file to 'wavetank run'.";
+            "To replay this run, call cluster.writeScenario(file) and pass the file to 'wavetank run'.";
 
     private final ClusterHarness harness;
     private final EventHistory history = new EventHistory();

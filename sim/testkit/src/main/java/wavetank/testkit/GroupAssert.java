@@ -203,10 +203,8 @@ public class GroupAssert<S extends GroupAssert<S, A>, A extends GroupHandle> ext
      * @throws IllegalArgumentException if there is no such cluster
      */
     public S isPlacedInCluster(String cluster) {
-        Arguments.requireKnown(
-                cluster,
-                allServers().stream().map(SimServer::cluster).distinct().toList(),
-                "cluster");
+        objects.assertNotNull(info, actual);
+        actual.driver().catalog().requireCluster(cluster);
         String expected = "to be placed in cluster " + cluster;
         List<String> misplaced = replicas(expected).stream()
                 .filter(server -> !server.cluster().equals(cluster))
@@ -290,7 +288,7 @@ public class GroupAssert<S extends GroupAssert<S, A>, A extends GroupHandle> ext
     private List<SimServer> replicas(String expected) {
         List<SimServer> peers = harness().inspector().peers(group());
         if (peers.isEmpty()) {
-            throw report(expected, "no running server knows it.");
+            throw report(expected, describeNoLeader());
         }
         return peers;
     }
@@ -340,6 +338,9 @@ public class GroupAssert<S extends GroupAssert<S, A>, A extends GroupHandle> ext
 
     /** Returns the end of a sentence that says why the group has no leader. */
     final String describeNoLeader() {
+        if (PeerTable.isDeleted(harness().inspector(), group())) {
+            return "it does not exist.";
+        }
         return harness().inspector().peers(group()).isEmpty() ? "no running server knows it." : "no leader can commit.";
     }
 

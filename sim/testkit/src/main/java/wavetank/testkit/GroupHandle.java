@@ -131,7 +131,9 @@ public sealed class GroupHandle permits StreamHandle, ConsumerHandle {
      * leader stays the same. To step down without waiting, use {@link ClusterAction#stepDown}.
      *
      * @return the name of the new leader
-     * @throws JetStreamException if the request fails, for example because there is no leader, or no leader is elected
+     * @throws JetStreamException if the request fails, for example because there is no leader or the server is
+     *     standalone, or if no leader is elected
+     * @throws IllegalStateException if this is the meta group of a standalone server
      */
     public final String stepDown() {
         return transferLeadership(Optional.empty());
@@ -160,6 +162,9 @@ public sealed class GroupHandle permits StreamHandle, ConsumerHandle {
     }
 
     private String transferLeadership(Optional<String> preferred) {
+        if (group instanceof GroupRef.Meta) {
+            driver.catalog().requireClustered("step down the meta leader");
+        }
         driver.perform(new ClientAction.TransferLeadership(group, preferred));
         return leader().orElseThrow(() -> new RequestTimeoutException(
                 groupName() + " lost its new leader right after the step-down " + driver.position()));

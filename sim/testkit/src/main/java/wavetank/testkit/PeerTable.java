@@ -43,6 +43,18 @@ final class PeerTable {
         return (group instanceof GroupRef.Stream ? "stream " : "consumer ") + group.text();
     }
 
+    /** Returns whether a stream or consumer is known to be deleted, which requires a meta leader. */
+    static boolean isDeleted(ClusterInspector inspector, GroupRef group) {
+        if (inspector.committingLeader(new GroupRef.Meta()).isEmpty()) {
+            return false;
+        }
+        if (group instanceof GroupRef.Consumer consumer) {
+            return inspector.consumer(consumer.stream(), consumer.name()).isEmpty();
+        }
+        return group instanceof GroupRef.Stream stream
+                && inspector.stream(stream.name()).isEmpty();
+    }
+
     /** Appends a title line and the table. */
     void appendTo(StringBuilder out) {
         List<SimServer> peers = inspector.peers(group);
@@ -83,7 +95,7 @@ final class PeerTable {
                     .orElse("");
         }
         if (peers.isEmpty()) {
-            return title + ": no running server knows its peers";
+            return title + (isDeleted(inspector, group) ? ": does not exist" : ": no running server knows its peers");
         }
         return title + ": " + leader.map(server -> "leader " + server.name()).orElse("no leader can commit");
     }

@@ -201,10 +201,12 @@ public final class StreamHandle extends GroupHandle {
      *
      * @param server one of the {@link #peers()}
      * @throws IllegalArgumentException if the server is not a peer
+     * @throws IllegalStateException if the only server is standalone
      */
     public void moveFrom(String server) {
-        driver().perform(new ClientAction.MoveStream(
-                reference, Optional.of(requirePeer(server)), Optional.empty(), List.of()));
+        requirePeer(server);
+        driver().catalog().requireClustered("move " + this);
+        driver().perform(new ClientAction.MoveStream(reference, Optional.of(server), Optional.empty(), List.of()));
     }
 
     /** {@return whether a move is in progress, so that the stream has more {@link #peers()} than replicas} */

@@ -40,7 +40,7 @@ final class ClusterAssertionsTest {
         assertThatThrownBy(assertion)
                 .isInstanceOf(AssertionError.class)
                 .hasMessageStartingWith(summary)
-                .hasMessageContainingAll("\n\nSeed 7, virtual time ", "toScenario()");
+                .hasMessageContainingAll("\n\nSeed 7, virtual time ", "writeScenario(file)");
     }
 
     @Test
@@ -180,7 +180,7 @@ final class ClusterAssertionsTest {
         orders.delete();
         assertFails(
                 () -> assertThat(orders).isNotPlacedOn("n2"),
-                "Expected stream ORDERS not to be placed on n2, but no running server knows it.");
+                "Expected stream ORDERS not to be placed on n2, but it does not exist.");
     }
 
     @Test

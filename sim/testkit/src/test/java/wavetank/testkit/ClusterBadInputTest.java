@@ -4,6 +4,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatNullPointerException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.lang.reflect.Array;
@@ -17,7 +18,9 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import wavetank.core.api.AccountLimits;
 import wavetank.core.api.common.Headers;
+import wavetank.core.api.common.Placement;
 import wavetank.core.api.consumer.ConsumerConfig;
+import wavetank.core.api.stream.StreamConfig;
 
 class ClusterBadInputTest {
     private final Cluster cluster = Cluster.builder()
@@ -68,6 +71,48 @@ class ClusterBadInputTest {
                 .findFirst()
                 .orElseThrow();
         assertRejected(() -> orders.removePeer(outsider), "expected one of " + String.join(", ", orders.peers()));
+    }
+
+    @Test
+    void nullInAConfigurationOrHeaderNamesTheField() {
+        Map<String, Runnable> calls = Map.of(
+                "retention", () -> StreamConfig.builder("S").retention(null).build(),
+                "sources", () -> StreamConfig.builder("S").sources(null).build(),
+                "ackPolicy", () -> ConsumerConfig.builder("C").ackPolicy(null).build(),
+                "filterSubject",
+                        () -> ConsumerConfig.builder("C").filterSubject(null).build(),
+                "cluster", () -> Placement.inCluster(null),
+                "value", () -> Headers.of("Nats-Msg-Id", null));
+        calls.forEach((field, call) ->
+                assertThatNullPointerException().isThrownBy(call::run).withMessage(field));
+    }
+
+    @Test
+    void standaloneServerRejectsClusterOperationsAtOnce() {
+        Cluster standalone = Cluster.builder().servers(1).build();
+        StreamHandle stream = standalone.addStream("S", 1);
+        Duration start = standalone.now();
+        List<Runnable> calls =
+                List.of(standalone.meta()::stepDown, () -> standalone.removeServer("n1"), () -> stream.moveFrom("n1"));
+        calls.forEach(call -> assertThatIllegalStateException()
+                .isThrownBy(call::run)
+                .withMessageContaining("a standalone server has no meta group"));
+        assertThat(standalone.now()).isEqualTo(start);
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> stream.scale(3))
+                .withMessage("replicas must be 1 (the cluster has 1 server), but is 3");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> ClusterAssertions.assertThat(stream).isPlacedInCluster("C1"))
+                .withMessage("unknown cluster 'C1': there are none");
+    }
+
+    @Test
+    void assertionsOnADeletedGroupSayThatItDoesNotExist() {
+        orders.delete();
+        assertThatThrownBy(() -> ClusterAssertions.assertThat(orders).hasReplicas(3))
+                .hasMessageContainingAll("but it does not exist.", "Stream ORDERS: does not exist");
+        assertThatThrownBy(() -> ClusterAssertions.assertThat(worker).hasNoBacklog())
+                .hasMessageContainingAll("but it does not exist.", "Consumer ORDERS > WORKER: does not exist");
     }
 
     @Test

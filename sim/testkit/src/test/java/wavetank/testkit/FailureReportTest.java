@@ -64,7 +64,7 @@ final class FailureReportTest {
                           2.xxxs  kill n1 (F1)
                           2.xxxs  isolate n2 (F2)
 
-                        To replay this run, save cluster.toScenario() to a file and pass the file to 'wavetank run'.""");
+                        To replay this run, call cluster.writeScenario(file) and pass the file to 'wavetank run'.""");
     }
 
     @Test

@@ -2,6 +2,7 @@ package wavetank.core.api.common;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * The ordered, immutable headers of a message.
@@ -10,7 +11,12 @@ import java.util.List;
  */
 public record Headers(List<Header> fields, int size) {
     /** One line of a header block. */
-    public record Header(String name, String value) {}
+    public record Header(String name, String value) {
+        public Header {
+            Objects.requireNonNull(name, "name");
+            Objects.requireNonNull(value, "value");
+        }
+    }
 
     public static final Headers NONE = new Headers(List.of());
 

@@ -1,6 +1,7 @@
 package wavetank.core.api.common;
 
 import java.util.List;
+import java.util.Objects;
 
 /**
  * Placement constraints for a stream or a leader.
@@ -11,6 +12,12 @@ import java.util.List;
  */
 public record Placement(String cluster, List<String> tags, String preferred) {
     public static final Placement NONE = new Placement("", List.of(), "");
+
+    public Placement {
+        Objects.requireNonNull(cluster, "cluster");
+        Objects.requireNonNull(tags, "tags");
+        Objects.requireNonNull(preferred, "preferred");
+    }
 
     /** Returns a placement in a cluster, on servers that have all the tags. */
     public static Placement inCluster(String cluster, String... tags) {

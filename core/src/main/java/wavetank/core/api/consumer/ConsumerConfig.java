@@ -4,6 +4,7 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -62,6 +63,21 @@ public record ConsumerConfig(
     public static final ConsumerConfig NONE = builder().build();
 
     public ConsumerConfig {
+        Objects.requireNonNull(durableName, "durableName");
+        Objects.requireNonNull(name, "name");
+        Objects.requireNonNull(description, "description");
+        Objects.requireNonNull(deliverPolicy, "deliverPolicy");
+        Objects.requireNonNull(ackPolicy, "ackPolicy");
+        Objects.requireNonNull(backoffNanos, "backoffNanos");
+        Objects.requireNonNull(filterSubject, "filterSubject");
+        Objects.requireNonNull(filterSubjects, "filterSubjects");
+        Objects.requireNonNull(replayPolicy, "replayPolicy");
+        Objects.requireNonNull(sampleFrequency, "sampleFrequency");
+        Objects.requireNonNull(deliverSubject, "deliverSubject");
+        Objects.requireNonNull(deliverGroup, "deliverGroup");
+        Objects.requireNonNull(metadata, "metadata");
+        Objects.requireNonNull(priorityGroups, "priorityGroups");
+        Objects.requireNonNull(priorityPolicy, "priorityPolicy");
         backoffNanos = List.copyOf(backoffNanos);
         filterSubjects = List.copyOf(filterSubjects);
         priorityGroups = List.copyOf(priorityGroups);

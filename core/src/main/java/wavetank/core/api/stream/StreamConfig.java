@@ -62,6 +62,17 @@ public record StreamConfig(
         SortedMap<String, String> metadata) {
 
     public StreamConfig {
+        Objects.requireNonNull(name, "name");
+        Objects.requireNonNull(description, "description");
+        Objects.requireNonNull(subjects, "subjects");
+        Objects.requireNonNull(retention, "retention");
+        Objects.requireNonNull(discard, "discard");
+        Objects.requireNonNull(storage, "storage");
+        Objects.requireNonNull(sources, "sources");
+        Objects.requireNonNull(compression, "compression");
+        Objects.requireNonNull(consumerLimits, "consumerLimits");
+        Objects.requireNonNull(persistMode, "persistMode");
+        Objects.requireNonNull(metadata, "metadata");
         subjects = List.copyOf(subjects);
         sources = List.copyOf(sources);
         metadata = Collections.unmodifiableSortedMap(new TreeMap<>(metadata));

@@ -387,7 +387,10 @@ final class StreamInvariants implements ClusterObserver {
                         servers,
                         maxMissing,
                         "all acknowledged messages are stored in " + stream.name(),
-                        maxMissing + " acknowledged messages are missing");
+                        maxMissing
+                                + (maxMissing == 1
+                                        ? " acknowledged message is missing"
+                                        : " acknowledged messages are missing"));
             }
         }
 
