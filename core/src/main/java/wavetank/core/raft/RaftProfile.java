@@ -125,6 +125,14 @@ public final class RaftProfile {
         return this == TEXTBOOK;
     }
 
+    /**
+     * Returns whether a stream leader forgets a catch-up that has stalled. Otherwise it reports the peer as lagging
+     * until the peer requests another catch-up, even if the peer has every message.
+     */
+    public boolean forgetsStalledCatchups() {
+        return this == TEXTBOOK;
+    }
+
     /** Returns the profile's name, such as {@code 2.14.5}. */
     @Override
     public String toString() {

@@ -28,6 +28,7 @@ public final class StreamCatchupSender {
     private static final class Session {
         final long id;
         final long lastSeq;
+        final boolean endsWhenStalled;
         long nextSeq;
         long outstandingBytes;
         long outstandingMessages;
@@ -38,7 +39,8 @@ public final class StreamCatchupSender {
         /** Set after the activity timeout. Sending stops, but the peer is still reported as lagging. */
         boolean stalled;
 
-        Session(long id, long firstSeq, long lastSeq, long now) {
+        Session(long id, long firstSeq, long lastSeq, long now, boolean endsWhenStalled) {
+            this.endsWhenStalled = endsWhenStalled;
             this.id = id;
             this.nextSeq = firstSeq;
             this.acknowledgedSeq = firstSeq - 1;
@@ -83,7 +85,12 @@ public final class StreamCatchupSender {
             raft.stepDown(-1, -1L);
             return;
         }
-        Session session = new Session(request.requestId(), request.firstSeq(), request.lastSeq(), env.now());
+        Session session = new Session(
+                request.requestId(),
+                request.firstSeq(),
+                request.lastSeq(),
+                env.now(),
+                raft.view().profile().forgetsStalledCatchups());
         sessions.put(peer, session);
         env.scheduler().schedule(ACTIVITY_TIMEOUT, () -> checkActivity(peer, session));
         send(peer, session);
@@ -163,6 +170,9 @@ public final class StreamCatchupSender {
         long idle = env.now() - session.lastActivityAt;
         if (idle >= ACTIVITY_TIMEOUT) {
             session.stalled = true;
+            if (session.endsWhenStalled) {
+                sessions.remove(peer);
+            }
         } else {
             env.scheduler().schedule(ACTIVITY_TIMEOUT - idle, () -> checkActivity(peer, session));
         }
