@@ -47,9 +47,8 @@ final class AccountLimitsTest {
         assertThat(outcome.output("api $JS.API.STREAM.NAMES")).contains("ORDERS", "RETURNS");
     }
 
-    /** Vote counts are available only for Raft groups in the scenario's first account. */
     @Test
-    void electionsInOtherAccountsAreLoggedWithoutVoteCounts() {
+    void electionsInOtherAccountsAreLoggedWithVoteCounts() {
         CompletedRun outcome = CompletedRun.run(
                 """
                 scenario: two accounts
@@ -58,7 +57,10 @@ final class AccountLimitsTest {
                 run for: 1s
                 timeline: [{run: nats stream add A --subjects a --replicas 3 --defaults --user billing --password billing}]
                 """);
-        assertThat(outcome.clusterEvents()).singleElement().asString().matches("A: n[123] elected leader, term 1");
+        assertThat(outcome.clusterEvents())
+                .singleElement()
+                .asString()
+                .matches("A: n[123] elected leader, term 1 \\(2 of 3 votes\\)");
     }
 
     @Test
