@@ -264,7 +264,7 @@ final class ActionGenerator {
     }
 
     private ClusterAction powerOff() {
-        UnsyncedWrites unsynced = UnsyncedWrites.values()[level / 2];
+        UnsyncedWrites unsynced = List.of(UnsyncedWrites.values()).get(level / 2);
         return variant < VARIANTS * 3 / 4
                 ? ClusterAction.powerOff(target, unsynced, Duration.ZERO)
                 : ClusterAction.powerOffAt(target, unsynced, crashPoint(), 1 + level % 2);
