@@ -29,7 +29,7 @@ import wavetank.sim.model.topology.ServerProfile;
 /**
  * Turns a few independent random choices into the actions of one kind. Every kind is derived from the same choices, so
  * jqwik can simplify the kind, the target or the duration without changing the others, which {@code flatMap} would
- * generate anew. Each list of choices starts with its simplest value.
+ * regenerate. Each list of choices starts with its simplest value.
  */
 final class ActionGenerator {
     /** The highest {@link #level}. */
